@@ -51,6 +51,7 @@ nav:
       - Limits: limits.md
       - Debian testing and Ubuntu: previews.md
   - Guides:
+      - Everyday tickets: tickets.md
       - Accounts and the first login: users.md
       - Sharing projects and flows: sharing.md
       - Teams and the company's directory: teams.md

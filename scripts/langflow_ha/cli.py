@@ -19,30 +19,45 @@ from langflow_ha import INSTALLED, ROOT, version
 from langflow_ha.controller.init import directory
 from langflow_ha.controller.site import sudo
 
-SUBCOMMANDS = {
-    "init": "langflow_ha.controller.init.cli",
-    "lab": "langflow_ha.dev.lab.cli",
-    "bundle": "langflow_ha.controller.bundle.cli",
-    "secrets": "langflow_ha.controller.secrets.cli",
-    "status": "langflow_ha.controller.status.cli",
-    "support-bundle": "langflow_ha.controller.support_bundle.cli",
-    "runs": "langflow_ha.controller.runs.cli",
-    "users": "langflow_ha.controller.users.cli",
-    "teams": "langflow_ha.controller.users.teams",
-    "shares": "langflow_ha.controller.tickets.shares",
-    "sites": "langflow_ha.controller.sites.cli",
-    "backup": "langflow_ha.controller.backup.cli",
-    "drill": "langflow_ha.drills.cli",
-    "demo": "langflow_ha.dev.demo.cli",
-    "bench": "langflow_ha.dev.bench.cli",
-    "canary": "langflow_ha.controller.canary.cli",
-    "cost": "langflow_ha.controller.cost.cli",
-    "compare": "langflow_ha.dev.compare.cli",
-    "overload": "langflow_ha.controller.overload.cli",
-    "browser": "langflow_ha.drills.browser_cli",
-    "reference": "langflow_ha.dev.reference.cli",
+GROUPS = {
+    "Set up a site": {
+        "init": "controller.init.cli",
+        "secrets": "controller.secrets.cli",
+        "bundle": "controller.bundle.cli",
+    },
+    "Help users": {
+        "users": "controller.users.cli",
+        "teams": "controller.users.teams",
+        "shares": "controller.tickets.shares",
+        "keys": "controller.tickets.keys",
+        "flows": "controller.tickets.flows",
+        "runs": "controller.runs.cli",
+        "usage": "controller.tickets.usage",
+        "audit": "controller.tickets.audit",
+    },
+    "Operate the machines": {
+        "status": "controller.status.cli",
+        "backup": "controller.backup.cli",
+        "sites": "controller.sites.cli",
+        "canary": "controller.canary.cli",
+        "overload": "controller.overload.cli",
+        "support-bundle": "controller.support_bundle.cli",
+    },
+    "Test a site": {
+        "drill": "drills.cli",
+        "browser": "drills.browser_cli",
+        "cost": "controller.cost.cli",
+    },
+    "Develop the kit": {
+        "lab": "dev.lab.cli",
+        "demo": "dev.demo.cli",
+        "bench": "dev.bench.cli",
+        "compare": "dev.compare.cli",
+        "reference": "dev.reference.cli",
+    },
 }
-"""Name of the sub-command -> module that has its Typer application as `app`."""
+"""By task, each sub-command with the module that has its Typer application as `app`."""
+SUBCOMMANDS = {name: task for task, commands in GROUPS.items() for name in commands}
 if INSTALLED:
     # It writes the manual's generated pages into the kit.
     del SUBCOMMANDS["reference"]
@@ -59,14 +74,15 @@ class LazyGroup(TyperGroup):
         """Return the sub-command, or None when there is none of that name."""
         if cmd_name not in SUBCOMMANDS:
             return None
-        command = get_command(import_module(SUBCOMMANDS[cmd_name]).app)
-        command.name = cmd_name
+        task = SUBCOMMANDS[cmd_name]
+        command: Any = get_command(import_module(f"langflow_ha.{GROUPS[task][cmd_name]}").app)
+        command.name, command.rich_help_panel = cmd_name, task
         return command
 
 
 app = typer.Typer(
     cls=LazyGroup,
-    help="LangFlow in high availability: lab, artefacts, secrets, status and drills.",
+    help="Deploy and operate LangFlow in high availability.",
     no_args_is_help=True,
     add_completion=False,
 )
@@ -90,7 +106,7 @@ def _root(
         bool, typer.Option("--ask-become-pass", "-K", help="Ask for the nodes' sudo password.")
     ] = False,
 ) -> None:
-    """LangFlow in high availability: lab, artefacts, secrets, status and drills."""
+    """Deploy and operate LangFlow in high availability."""
     if ask_become_pass:
         os.environ[sudo.VARIABLE] = getpass("sudo password: ")
 

@@ -3,11 +3,13 @@ from __future__ import annotations
 from importlib import import_module
 
 import pytest
-from langflow_ha.cli import SUBCOMMANDS, app
+from langflow_ha.cli import GROUPS, SUBCOMMANDS, app
 from typer.testing import CliRunner
 
 
-@pytest.mark.parametrize("module", SUBCOMMANDS.values())
+@pytest.mark.parametrize(
+    "module", [f"langflow_ha.{m}" for task in GROUPS.values() for m in task.values()]
+)
 def test_every_sub_command_can_be_imported(module: str) -> None:
     assert import_module(module).app is not None
 

@@ -6,16 +6,9 @@ import pytest
 from langflow_ha.dev.rig.flows import EMBEDDINGS
 from langflow_ha.dev.rig.processes import wait_for
 
-from tests.support.rig_flows import add_trigger, fire, gated, with_variable
+from tests.support.rig_flows import add_trigger, failing, fire, gated, with_variable
 
 pytestmark = pytest.mark.rig
-
-
-def failing(rig, source="Webhook"):
-    canvas = rig.canvas()
-    request = canvas.add("APIRequest", body=canvas.add(source), url_input="no address")
-    canvas.add("ChatOutput", input_value=request)
-    return canvas
 
 
 def reason(rig, user, flow):

@@ -25,7 +25,7 @@ CREATE TABLE "user" (id uuid PRIMARY KEY, username varchar NOT NULL,
 CREATE TABLE apikey (
   id uuid PRIMARY KEY, user_id uuid NOT NULL, name varchar, is_active boolean NOT NULL DEFAULT true,
   created_at timestamptz NOT NULL DEFAULT now(), last_used_at timestamptz, expires_at timestamptz);
-CREATE TABLE flow (id uuid PRIMARY KEY, name varchar NOT NULL, endpoint_name varchar, user_id uuid, data json);
+CREATE TABLE flow (id uuid PRIMARY KEY, name varchar NOT NULL, endpoint_name varchar, user_id uuid, data json, access_type varchar);
 CREATE TABLE job (
   job_id uuid PRIMARY KEY, flow_id uuid NOT NULL, status job_status_enum NOT NULL,
   created_timestamp timestamptz NOT NULL, finished_timestamp timestamptz, type job_type_enum, user_id uuid,

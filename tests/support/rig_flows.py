@@ -40,6 +40,13 @@ def gated(rig, gate, source="Webhook"):
     return canvas
 
 
+def failing(rig, source="Webhook"):
+    canvas = rig.canvas()
+    request = canvas.add("APIRequest", body=canvas.add(source), url_input="no address")
+    canvas.add("ChatOutput", input_value=request)
+    return canvas
+
+
 def asking(rig, kind="LanguageModelComponent", **values):
     canvas = rig.canvas()
     answer = canvas.add(kind, input_value=canvas.add("ChatInput"), model=MODEL, **values)

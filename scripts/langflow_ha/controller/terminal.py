@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 import typer
 from rich.console import Console
@@ -35,3 +35,17 @@ def print_columns(rows: Sequence[Sequence[str]]) -> None:
         line = "  ".join(map(str.ljust, row, widths)).rstrip()
         # A name that the terminal cannot encode must not lose the passwords.
         typer.echo(line.encode(sys.stdout.encoding, "backslashreplace").decode(sys.stdout.encoding))
+
+
+def cell(value: object) -> str:
+    """Return a JSON value as one line of text."""
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    if isinstance(value, list):
+        return ", ".join(map(cell, value))
+    return "" if value is None else " ".join(str(value).splitlines())
+
+
+def print_fields(fields: Mapping[str, object]) -> None:
+    """Print each name beside its value."""
+    print_columns([(name.replace("_", " "), cell(value)) for name, value in fields.items()])

@@ -26,11 +26,11 @@ def as_source(program: str, *arguments: str) -> str:
     `arguments` precede those of the command line, and no process list shows them.
     """
     part = _executable({SCRIPTS / "langflow_ha/node/programs.py", *sources(program)}, SCRIPTS)
-    return f"""import base64, os, runpy, sys
+    return f"""import base64, runpy, sys, tempfile
 sys.argv[1:1] = {[program, *arguments]!r}
-archive = os.memfd_create("langflow-ha-node")
-os.write(archive, base64.b64decode({b64encode(part)!r}))
-runpy.run_path(f"/proc/self/fd/{{archive}}", run_name="__main__")
+archive = tempfile.TemporaryFile(dir="/dev/shm", buffering=0)
+archive.write(base64.b64decode({b64encode(part)!r}))
+runpy.run_path(f"/proc/self/fd/{{archive.fileno()}}", run_name="__main__")
 """
 
 

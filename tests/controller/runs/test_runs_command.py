@@ -10,7 +10,7 @@ from uuid import uuid4
 import pytest
 from langflow_ha.cli import app
 from langflow_ha.controller.runs import cli
-from langflow_ha.controller.site import node_program
+from langflow_ha.controller.site import node_program, target
 from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.inside.state import flows
 from langflow_ha.node.background_runs import contained, lost
@@ -34,7 +34,7 @@ class LocalRemote:
 def table(job_database, tmp_path, monkeypatch):
     (tmp_path / "runs.secrets").write_text(json.dumps({"database": job_database}))
     nodes = [SimpleNamespace(name=name, groups={"langflow"}) for name in ("down", "up")]
-    monkeypatch.setattr(cli, "site_or_exit", lambda *_: SimpleNamespace(nodes=nodes))
+    monkeypatch.setattr(target, "site_or_exit", lambda *_: SimpleNamespace(nodes=nodes))
     monkeypatch.setattr(cli, "SshRemote", LocalRemote)
     monkeypatch.setattr(node_program, "CONFIGS", tmp_path)
     return Table(job_database)
@@ -165,7 +165,6 @@ def test_cancel_ends_only_the_flows_queued_runs_and_deletes_their_bodies(table, 
 @pytest.mark.parametrize("verb", contained.VERBS)
 def test_an_unknown_flow_is_refused(table, verb):
     assert "no flow has this ID" in runs(verb, str(uuid4()), code=1)
-    assert "UUID" in runs(verb, "Invoices", code=2)
     assert "has no tenant acme" in runs(verb, FLOW, "--tenant", "acme", code=2)
     assert table.sql("SELECT 1 FROM langflow_ha_flow") == []
 

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 from langflow_ha.cli import app
+from langflow_ha.controller.site import target
 from langflow_ha.controller.site.remote import RemoteError, execute
 from langflow_ha.controller.users import cli, remote
 from langflow_ha.node.users.accounts import KIT_NAME
@@ -60,7 +61,7 @@ def site(job_database, tmp_path, monkeypatch):
     admin.chmod(0o755)
     nodes = [SimpleNamespace(name="up", groups={"langflow"})]
     found = SimpleNamespace(nodes=nodes, url=job_database, argv=tmp_path / "admin.argv")
-    monkeypatch.setattr(cli, "site_or_exit", lambda *_: found)
+    monkeypatch.setattr(target, "site_or_exit", lambda *_: found)
     monkeypatch.setattr(cli, "SshRemote", LocalRemote)
     monkeypatch.setattr(remote, "ADMIN", str(admin))
     return found

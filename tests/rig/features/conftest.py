@@ -87,7 +87,7 @@ def n2(site):
 
 @pytest.fixture
 def command(site, monkeypatch):
-    return commands(site.nodes[0], monkeypatch)
+    return commands(site.nodes, monkeypatch)
 
 
 @pytest.fixture(scope="session")

@@ -131,13 +131,16 @@ def test_all_integrations_are_allowed_but_none_has_oauth(since_1_13, alice):
     assert alice.call("GET", "/api/v1/connections/oauth/registrations") == {"registrations": []}
 
 
-def test_the_audit_trail_has_a_deleted_account_but_no_edits(since_1_13, rig, admin, alice):
+def test_the_audit_trail_has_a_deleted_account_and_each_users_own_edits(
+    since_1_13, rig, admin, alice, bob
+):
     account = {"username": uuid.uuid4().hex, "password": uuid.uuid4().hex}
     user = admin.call("POST", "/api/v1/users/", json=account)["id"]
     deletion = admin.call("DELETE", f"/api/v1/users/{user}")["request_id"]
     for route in ("audits", "audits/export", "authz/audit"):
         assert deletion in admin.send("GET", f"/api/v1/{route}").text
         assert alice.send("GET", f"/api/v1/{route}").status_code == 403
-    alice.save(echo(rig))
-    for route in ("flows/audits", "projects/audits"):
-        assert alice.call("GET", f"/api/v1/{route}")["items"] == []
+    project = alice.call("POST", "/api/v1/projects/", json={"name": uuid.uuid4().hex})["id"]
+    for route, id_ in (("flows/audits", alice.save(echo(rig))), ("projects/audits", project)):
+        assert id_ in alice.send("GET", f"/api/v1/{route}").text
+        assert id_ not in bob.send("GET", f"/api/v1/{route}").raise_for_status().text

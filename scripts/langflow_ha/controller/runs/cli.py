@@ -1,4 +1,4 @@
-"""`langflow-ha runs`: retry and dismiss lost runs, and isolate, pause and release flows.
+"""`langflow-ha runs`: find failed runs, retry and dismiss lost runs, and isolate, pause and release flows.
 
 Exit codes: 0 success; 1 a run or a flow was refused; 2 wrong usage, or no node answers.
 """
@@ -17,24 +17,22 @@ from rich.table import Column, Table
 from rich.text import Text
 
 from langflow_ha.controller import terminal
+from langflow_ha.controller.runs import show
 from langflow_ha.controller.runs.gather import ask
-from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.options import (
-    InventoryOption,
-    JsonOption,
-    LabOption,
-    TenantOption,
-    VaultOption,
     check_tenant,
-    site_or_exit,
 )
 from langflow_ha.controller.site.remote import SshRemote
+from langflow_ha.controller.site.target import Target, targeted
+from langflow_ha.controller.tickets.options import LimitOption, SinceOption, note_limit
 from langflow_ha.node.cluster_status.flows import parse
 
 app = typer.Typer(
-    help="Retry or dismiss lost runs, and isolate, pause or release flows.", no_args_is_help=True
+    help="Find failed runs, retry or dismiss lost ones, and isolate, pause or release flows.",
+    no_args_is_help=True,
 )
+app.add_typer(show.app)
 _DONE = {"retry": "queued again", "dismiss": "dismissed"}
 _STATES = {
     "": "neither isolated nor paused",
@@ -44,24 +42,35 @@ _STATES = {
 
 
 @app.command("list")
+@targeted
 def list_(
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
+    target: Target,
+    failed: Annotated[bool, typer.Option("--failed", help="List the failed runs instead.")] = False,
+    flow: Annotated[
+        str, typer.Option(help="Only the failed runs of this flow, by name or ID.")
+    ] = "",
+    owner: Annotated[str, typer.Option(help="Only the failed runs of this user's flows.")] = "",
+    since: SinceOption = "24h",
+    limit: LimitOption = 100,
 ) -> None:
     """List the lost runs, and the isolated and paused flows. Exit code 2: no node answers."""
-    answer = _ask(site_or_exit(name, inventory, vault_password_file), ["list"], tenant)
-    if as_json:
+    if failed:
+        runs = target.ask("failed-runs", flow=flow, owner=owner, since=since, limit=limit)
+        target.show("failures", runs)
+        note_limit(len(runs), limit)
+        return
+    if flow or owner:
+        raise typer.BadParameter("--flow and --owner need --failed")
+    answer = _ask(target, ["list"])
+    if target.as_json:
         typer.echo(json.dumps(answer, indent=2))
         return
     if answer["lost"]:
         terminal.console(terminal.LOG_COLUMNS).print(_table(answer["lost"]))
     else:
         typer.echo("No lost runs.")
-    for flow in map(parse, answer["contained_flows"]):
-        typer.echo(f"{flow.state} flow {flow}")
+    for contained in map(parse, answer["contained_flows"]):
+        typer.echo(f"{contained.state} flow {contained}")
 
 
 @app.command(
@@ -71,22 +80,19 @@ def list_(
     "retry",
     help="Start lost runs again, which repeats their side effects. Exit code 1: a run was refused.",
 )
+@targeted
 def change(
+    target: Target,
     context: typer.Context,
     jobs: Annotated[list[UUID] | None, typer.Argument(help="Job IDs from `runs list`.")] = None,
     every: Annotated[bool, typer.Option("--all", help="All lost runs.")] = False,
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
 ) -> None:
     """Retry or dismiss lost runs, depending on the command's name."""
     if bool(jobs) == every:
         raise typer.BadParameter("give either job IDs or --all")
-    verb, site = str(context.info_name), site_or_exit(name, inventory, vault_password_file)
-    answer = _ask(site, [verb, *(map(str, jobs) if jobs else ["--all"])], tenant)
-    if as_json:
+    verb = str(context.info_name)
+    answer = _ask(target, [verb, *(map(str, jobs) if jobs else ["--all"])])
+    if target.as_json:
         typer.echo(json.dumps(answer, indent=2))
     else:
         lines = [f"{job}: {_DONE[verb]}" for job in answer["done"]]
@@ -99,24 +105,28 @@ def change(
 @app.command("pause", help="Start no run of a flow: queued runs wait, and attached runs get 503.")
 @app.command("release", help="End a flow's isolation and its pause.")
 @app.command("isolate", help="Give each run of a flow its own process, until you release it.")
+@targeted
 def change_flow(
+    target: Target,
     context: typer.Context,
-    flow_id: Annotated[UUID, typer.Argument(help="From `runs list` or the editor's URL.")],
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
+    flow: Annotated[str, typer.Argument(help="The flow's name or ID.")],
+    owner: Annotated[
+        str, typer.Option(help="Its owner, if several users have one of that name.")
+    ] = "",
 ) -> None:
     """Change a flow's state or cancel its queued runs, depending on the command's name."""
-    verb, site = str(context.info_name), site_or_exit(name, inventory, vault_password_file)
-    answer = _ask(site, [verb, str(flow_id)], tenant)
-    if as_json:
+    verb = str(context.info_name)
+    try:
+        flow_id = UUID(flow)
+    except ValueError:
+        flow_id = UUID(target.ask("find-flow", name=flow, owner=owner)[0]["id"])
+    answer = _ask(target, [verb, str(flow_id)])
+    if target.as_json:
         typer.echo(json.dumps(answer, indent=2))
     elif why := answer["refused"].get(str(flow_id)):
         where = (
-            f"in the tenant {tenant}"
-            if tenant
+            f"in the tenant {target.tenant}"
+            if target.tenant
             else "in the default instance; a tenant's flow needs --tenant"
         )
         typer.echo(f"{flow_id}: refused, because {why} {where}")
@@ -126,10 +136,10 @@ def change_flow(
     raise typer.Exit(1 if answer["refused"] else 0)
 
 
-def _ask(site: Site, arguments: Sequence[str], tenant: str) -> dict[str, Any]:
-    check_tenant(tenant)
+def _ask(target: Target, arguments: Sequence[str]) -> dict[str, Any]:
+    check_tenant(target.tenant)
     try:
-        return asyncio.run(ask(site, SshRemote(), arguments, tenant))
+        return asyncio.run(ask(target.site, SshRemote(), arguments, target.tenant))
     except NoAnswer as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import json
+import os
 import shlex
+import socket
 from collections.abc import Sequence
+from getpass import getuser
 from typing import Any
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
+from langflow_ha.inside.state.commands import OPERATOR
 
 CONFIGS = "/etc/langflow-ha"
 TIMEOUT_S = 75.0
@@ -18,12 +22,17 @@ class NoAnswer(Exception):  # noqa: N818 - an expected result, not an error
     """No node gave a result; the message has each node's reason."""
 
 
+def operator() -> str:
+    """Return who runs this command, for the audit trail."""
+    return f"{os.environ.get('SUDO_USER') or getuser()}@{socket.gethostname()}"
+
+
 async def run(
     site: Site, remote: Remote, command: str, arguments: Sequence[str], tenant: str, stdin: str = ""
 ) -> dict[str, Any]:
     """Return a program's JSON, or raise NoAnswer. Its changes must be safe to repeat on another node."""
     secrets = f"{CONFIGS}/runs{'@' + tenant if tenant else ''}.secrets"
-    script = f"{command} {shlex.join([secrets, *arguments])}"
+    script = f"{OPERATOR}={shlex.quote(operator())} {command} {shlex.join([secrets, *arguments])}"
     if stdin:
         script = f"printf %s {shlex.quote(stdin)} | {script}"
     reasons = []

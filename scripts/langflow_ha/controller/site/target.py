@@ -6,13 +6,14 @@ import asyncio
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import wraps
+from functools import cached_property, wraps
 from inspect import Signature, signature
 from typing import Any
 
 import typer
 
 from langflow_ha.controller import terminal
+from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.node_program import NoAnswer, run
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -38,13 +39,16 @@ class Target:
     tenant: TenantOption = ""
     as_json: JsonOption = False
 
+    @cached_property
+    def site(self) -> Site:
+        return site_or_exit(self.lab, self.inventory, self.vault_password_file)
+
     def ask(self, verb: str, **arguments: object) -> list[dict[str, Any]]:
         """Return the rows. Exits with 1 if the request was refused, and with 2 if no node answers."""
         check_tenant(self.tenant)
-        site = site_or_exit(self.lab, self.inventory, self.vault_password_file)
         request = json.dumps({"verb": verb, **arguments})
         try:
-            answer = asyncio.run(run(site, SshRemote(), COMMAND, [], self.tenant, request))
+            answer = asyncio.run(run(self.site, SshRemote(), COMMAND, [], self.tenant, request))
         except NoAnswer as error:
             typer.secho(f"error: {error}", fg="red", err=True)
             raise typer.Exit(2) from None
@@ -61,7 +65,7 @@ class Target:
             typer.echo(json.dumps({what: rows}, indent=2))
         elif rows:
             columns = list(dict.fromkeys(column for row in rows for column in row))
-            cells = [[row.get(column) or "" for column in columns] for row in rows]
+            cells = [[terminal.cell(row.get(column)) for column in columns] for row in rows]
             terminal.print_columns([[c.replace("_", " ") for c in columns], *cells])
         else:
             typer.echo(f"No {what}.")

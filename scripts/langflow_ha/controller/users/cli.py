@@ -1,4 +1,4 @@
-"""`langflow-ha users`: add, import, list, disable and enable accounts, and reset a password.
+"""`langflow-ha users`: add, import, list, show, disable, enable and promote accounts, and reset a password.
 
 Exit codes: 0 success; 1 a change was refused; 2 wrong usage, bad input, or no node answers.
 """
@@ -16,25 +16,19 @@ from uuid import uuid4
 
 import typer
 
-from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.options import (
-    InventoryOption,
-    JsonOption,
-    LabOption,
-    TenantOption,
-    VaultOption,
     check_tenant,
-    site_or_exit,
 )
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.site.target import Target
-from langflow_ha.controller.terminal import print_columns
+from langflow_ha.controller.site.target import Target, targeted
+from langflow_ha.controller.terminal import print_columns, print_fields
+from langflow_ha.controller.tickets.options import PreviewOption, note_preview
 from langflow_ha.controller.users import accounts, files, identities
 from langflow_ha.controller.users.remote import ask
 
 app = typer.Typer(
-    help="Add, list, disable or enable LangFlow's accounts, reset passwords, and link accounts to single sign-on.",
+    help="Manage LangFlow's accounts, their roles and passwords, and their links to single sign-on.",
     no_args_is_help=True,
 )
 app.add_typer(identities.app)
@@ -48,30 +42,22 @@ _ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 
 
 @app.command("list")
-def list_(
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
-) -> None:
+@targeted
+def list_(target: Target) -> None:
     """List the accounts. Exit code 2: no node answers."""
-    users = _ask(site_or_exit(name, inventory, vault_password_file), "list", [], tenant)
-    if as_json:
+    users = _ask(target, "list", [])
+    if target.as_json:
         typer.echo(json.dumps({"users": users}, indent=2))
     else:
         print_columns([("user", "state", "role", "last login (UTC)"), *map(_listed, users)])
 
 
 @app.command()
+@targeted
 def add(
+    target: Target,
     users: Names,
     password_file: PasswordOption = None,
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
 ) -> None:
     """Add active accounts and print their generated passwords, once. Existing accounts stay as they are."""
     if password_file and len(users) > 1:
@@ -82,32 +68,27 @@ def add(
     for user in users:
         with files.reading(repr(user)):
             passwords[accounts.username(user)] = _password(password_file)
-    results = _change(site_or_exit(name, inventory, vault_password_file), "add", passwords, tenant)
-    raise typer.Exit(_report(results, tenant, as_json))
+    results = _change(target, "add", passwords)
+    raise typer.Exit(_report(target, results))
 
 
 @app.command("import")
+@targeted
 def import_(
+    target: Target,
     file: Annotated[typer.FileBinaryRead, typer.Argument(help="A CSV file, or - for stdin.")],
     column: files.ColumnOption = "",
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
 ) -> None:
     """Add the accounts of a CSV file with the columns username and, optionally, password and teams. A bad line stops it all."""
     with files.reading(getattr(file, "name", "stdin")):
         sheet = files.read(file.read(), column)
     ignored = f"; ignoring {', '.join(map(repr, sheet.ignored))}" if sheet.ignored else ""
     typer.echo(f"Reading {' and '.join(map(repr, sheet.used))}{ignored}.", err=True)
-    site = site_or_exit(name, inventory, vault_password_file)
-    results = _change(site, "add", sheet.passwords, tenant)
+    results = _change(target, "add", sheet.passwords)
     # The passwords come first, because they are printed only once.
-    code = _report(results, tenant, as_json)
+    code = _report(target, results)
     refused = {user["username"] for user in results if user["result"] == "refused"}
     if members := [(team, user) for team, user in sheet.members if user not in refused]:
-        target = Target(name, inventory, vault_password_file, tenant, as_json)
         added = sum(row["result"] == "added" for row in target.ask("fill-teams", members=members))
         typer.echo(f"Teams: {added} of {len(members)} memberships are new.", err=True)
     raise typer.Exit(code)
@@ -118,39 +99,60 @@ def import_(
     "disable",
     help="Block accounts with their sessions and API keys; their data stays. Exit code 1: a change was refused.",
 )
+@targeted
 def switch(
+    target: Target,
     context: typer.Context,
     users: Names,
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
 ) -> None:
     """Disable or enable accounts, depending on the command's name."""
-    site = site_or_exit(name, inventory, vault_password_file)
     requests = [{"username": user} for user in users]
-    raise typer.Exit(_report(_ask(site, str(context.info_name), requests, tenant), tenant, as_json))
+    raise typer.Exit(_report(target, _ask(target, str(context.info_name), requests)))
+
+
+@app.command()
+@targeted
+def show(target: Target, user: Annotated[str, typer.Argument(help="User name or ID.")]) -> None:
+    """Show what an account has, and what other systems use of it."""
+    (found,) = target.ask("show-user", name=user)
+    if target.as_json:
+        typer.echo(json.dumps({"user": found}, indent=2))
+    else:
+        entry_points = found.pop("entry_points")
+        print_fields(found)
+        _print_entry_points("A disable stops:", entry_points)
+
+
+@app.command("demote", help="Take the superuser's role away. Exit code 1: a change was refused.")
+@app.command(
+    "promote",
+    help="Make users superusers, who can run any code. Exit code 1: a change was refused.",
+)
+@targeted
+def change_role(
+    target: Target, context: typer.Context, users: Names, preview: PreviewOption = False
+) -> None:
+    """Promote or demote accounts, depending on the command's name."""
+    requests = [{"username": user, "preview": preview} for user in users]
+    code = _report(target, _ask(target, str(context.info_name), requests))
+    note_preview(preview)
+    raise typer.Exit(code)
 
 
 @app.command("reset-password")
+@targeted
 def reset_password(
+    target: Target,
     user: Annotated[str, typer.Argument(help="User name.")],
     password_file: PasswordOption = None,
     revoke_keys: Annotated[
         bool, typer.Option("--revoke-keys", help="Revoke all of the user's API keys too.")
     ] = False,
-    name: LabOption = "",
-    inventory: InventoryOption = None,
-    vault_password_file: VaultOption = None,
-    tenant: TenantOption = "",
-    as_json: JsonOption = False,
 ) -> None:
     """Set a new password, print it, end the user's logins, and name their API keys. The administrator gets the vault's password back. Exit code 1: refused."""
     passwords = {user: _password(password_file)}
-    site = site_or_exit(name, inventory, vault_password_file)
-    results = _change(site, "reset-password", passwords, tenant, revoke=revoke_keys)
-    raise typer.Exit(_report(results, tenant, as_json))
+    results = _change(target, "reset-password", passwords, revoke=revoke_keys)
+    raise typer.Exit(_report(target, results))
 
 
 def _password(file: BinaryIO | None) -> str:
@@ -162,7 +164,7 @@ def _password(file: BinaryIO | None) -> str:
 
 
 def _change(
-    site: Site, verb: str, passwords: Mapping[str, str], tenant: str, **more: bool
+    target: Target, verb: str, passwords: Mapping[str, str], **more: bool
 ) -> list[dict[str, Any]]:
     requests = [
         {
@@ -174,30 +176,28 @@ def _change(
         }
         for user, given in passwords.items()
     ]
-    results = _ask(site, verb, requests, tenant)
+    results = _ask(target, verb, requests)
     for request, result in zip(requests, results, strict=True):
         if request["generated"] and result["result"] in ("added", "reset"):
             result["password"] = request["password"]
     return results
 
 
-def _ask(
-    site: Site, verb: str, users: Sequence[Mapping[str, Any]], tenant: str
-) -> list[dict[str, Any]]:
-    check_tenant(tenant)
+def _ask(target: Target, verb: str, users: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    check_tenant(target.tenant)
     try:
-        return asyncio.run(ask(site, SshRemote(), verb, users, tenant))
+        return asyncio.run(ask(target.site, SshRemote(), verb, users, target.tenant))
     except NoAnswer as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from None
 
 
-def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) -> int:
+def _report(target: Target, results: Sequence[Mapping[str, Any]]) -> int:
     """Print the results, and return the exit code."""
-    if as_json:
+    if target.as_json:
         typer.echo(json.dumps({"users": results}, indent=2))
     else:
-        secret = f"tenant-{tenant}-superuser" if tenant else "superuser"
+        secret = f"tenant-{target.tenant}-superuser" if target.tenant else "superuser"
         hints = {"restored": f"`langflow-ha secrets show {secret}` prints the password"}
         rows = []
         for user in results:
@@ -205,7 +205,15 @@ def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) ->
             rows.append((user["username"], user["result"], detail))
         print_columns(rows)
         _print_keys([key for user in results for key in user.get("api_keys", ())])
+        for user in results:
+            _print_entry_points(f"Stopped with {user['username']}:", user.get("stopped", ()))
     return int(any(user["result"] == "refused" for user in results))
+
+
+def _print_entry_points(title: str, found: Sequence[Mapping[str, str]]) -> None:
+    if found:
+        print_columns([("",), (title,)])
+        print_columns([(f"  {each['kind']}", each["name"]) for each in found])
 
 
 def _print_keys(keys: Sequence[Mapping[str, Any]]) -> None:

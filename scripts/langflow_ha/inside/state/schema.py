@@ -8,7 +8,7 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.inside.state import accepted, access, documents, logins, shares
+from langflow_ha.inside.state import accepted, access, commands, documents, logins, shares, usage
 
 NAME = "langflow_ha_job"
 LARGE_BYTES = 128 * 1024
@@ -60,6 +60,7 @@ MIGRATIONS = {
     11: "",
     12: documents.TABLE,
     13: shares.TABLES,
+    14: usage.TABLE + commands.TABLE,
 }
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
@@ -140,8 +141,16 @@ END $body$;
 CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION {NAME}();
 """
 
-FUNCTIONS = _COPY + _OWNER + logins.TRIGGER + access.TRIGGERS + accepted.TRIGGERS + shares.TRIGGERS
-_TABLES = "schema run flow former_owner logout output access graph accepted document share coauthored directory_admin"
+FUNCTIONS = (
+    _COPY
+    + _OWNER
+    + logins.TRIGGER
+    + access.TRIGGERS
+    + accepted.TRIGGERS
+    + shares.TRIGGERS
+    + usage.TRIGGER
+)
+_TABLES = "schema run flow former_owner logout output access graph accepted document share coauthored directory_admin usage command"
 _HAS_TABLES = " AND ".join(f"to_regclass('langflow_ha_{n}') IS NOT NULL" for n in _TABLES.split())
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import os
 import sys
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.inside.state import commands
 from langflow_ha.inside.state import lost as sql
 from langflow_ha.node.background_runs import config, contained
 from langflow_ha.node.lib.database import Connection
@@ -16,6 +18,11 @@ from langflow_ha.node.lib.strict import ConfigError
 
 _TIMEOUT = 30.0
 _CHANGES = {"retry": "retried", "dismiss": "dismissed"}
+_FLOW_NAMES = "SELECT name, id FROM flow WHERE id = ANY (%s::uuid[])"
+
+
+def _record(cursor: Any, verb: str, subjects: list[str]) -> None:
+    commands.record(cursor, os.environ.get(commands.OPERATOR, ""), f"runs {verb}", subjects)
 
 
 def execute(url: str, verb: str, jobs: Sequence[str] | None) -> dict[str, Any]:
@@ -25,7 +32,10 @@ def execute(url: str, verb: str, jobs: Sequence[str] | None) -> dict[str, Any]:
     """
     with Connection(url, _TIMEOUT).cursor() as cursor:
         if verb in contained.VERBS and jobs:
-            return contained.change(cursor, verb, jobs[0])
+            answer = contained.change(cursor, verb, jobs[0])
+            cursor.execute(_FLOW_NAMES, (answer["done"],))
+            _record(cursor, verb, [f"flow {name} ({id_})" for name, id_ in cursor])
+            return answer
         cursor.execute(sql.HAS_TRIGGERS)
         (triggers,) = cursor.fetchone()
         cursor.execute(sql.listing(triggers))
@@ -37,6 +47,7 @@ def execute(url: str, verb: str, jobs: Sequence[str] | None) -> dict[str, Any]:
         statement = sql.retrying(triggers) if verb == "retry" else sql.DISMISS
         cursor.execute(statement, {"jobs": wanted, "event": _CHANGES[verb]})
         done = {job for (job,) in cursor.fetchall()}
+        _record(cursor, verb, [f"run {job}" for job in sorted(done)])
     refused = {job: blocked.get(job) or "it is not a lost run" for job in wanted if job not in done}
     return {"done": sorted(done), "refused": refused}
 

@@ -6,53 +6,104 @@ Carry out one request in one transaction, and print the answer. Both are JSON.
 from __future__ import annotations
 
 import json
+import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.inside.state import commands
 from langflow_ha.node.lib.database import Connection
-from langflow_ha.node.tickets import identities, shares, teams
-from langflow_ha.node.tickets.names import RefusedError, Row, rows
+from langflow_ha.node.tickets import (
+    audit,
+    flows,
+    identities,
+    keys,
+    runs,
+    shares,
+    teams,
+    usage,
+    users,
+)
+from langflow_ha.node.tickets.names import RefusedError, Row
 
+Verb = Callable[..., list[Row]]
 _TIMEOUT = 30.0
-VERBS: dict[str, Callable[..., list[Row]]] = {
+LOOKUPS: dict[str, Verb] = {
     "list-shares": shares.listed,
-    "share": shares.add,
-    "withdraw": shares.remove,
-    "confirm": shares.confirm,
-    "approve": shares.approve,
     "list-teams": teams.listed,
-    "create-teams": teams.create,
-    "delete-teams": teams.delete,
-    "change-members": teams.change,
-    "fill-teams": teams.fill,
     "list-identities": identities.listed,
-    "link": identities.link,
-    "unlink": identities.unlink,
+    "list-flows": flows.listed,
+    "find-flow": flows.named,
+    "list-keys": keys.listed,
+    "failed-runs": runs.failed,
+    "show-run": runs.shown,
+    "show-user": users.shown,
+    "usage": usage.summed,
+    "audit": audit.events,
 }
-_READY = "SELECT to_regclass('langflow_ha_share') IS NOT NULL AND to_regclass('authz_team_member_grant') IS NOT NULL AS ready"
+CHANGES: dict[str, tuple[Verb, str]] = {
+    "share": (shares.add, "shares add"),
+    "withdraw": (shares.remove, "shares remove"),
+    "confirm": (shares.confirm, "shares confirm"),
+    "approve": (shares.approve, "shares approve"),
+    "create-teams": (teams.create, "teams create"),
+    "delete-teams": (teams.delete, "teams delete"),
+    "change-members": (teams.change, "teams"),
+    "fill-teams": (teams.fill, "users import"),
+    "link": (identities.link, "users link"),
+    "unlink": (identities.unlink, "users unlink"),
+    "revoke-key": (keys.revoke, "keys revoke"),
+}
+"""Each with its name in the audit trail."""
+_NO_CHANGE = {"unchanged", "exists", "no such team", "no such share"}
+_UNDEFINED_TABLE = "42P01"
+
+
+def _subjects(changed: list[Row]) -> Iterator[str]:
+    for row in changed:
+        if not _NO_CHANGE & {row.get("result"), row.get("state")}:
+            named = (f"{k} {v}" for k, v in row.items() if v and isinstance(v, str) and k != "id")
+            yield ", ".join(named)
+
+
+def _carry_out(cursor: Any, verb: str, arguments: dict[str, object]) -> list[Row]:
+    if verb in LOOKUPS:
+        # One process, so that the site's own queries keep the other cores.
+        cursor.execute("SET LOCAL max_parallel_workers_per_gather = 0; SET LOCAL jit = off")
+        return LOOKUPS[verb](cursor, **arguments)
+    change, command = CHANGES[verb]
+    changed = change(cursor, **arguments)
+    commands.record(cursor, os.environ.get(commands.OPERATOR, ""), command, _subjects(changed))
+    return changed
 
 
 def execute(url: str, verb: str, *, preview: bool = False, **arguments: object) -> dict[str, Any]:
     """Return `rows`, or why the request was `refused`. A preview does the same, and rolls it back. Raises OSError."""
     with Connection(url, _TIMEOUT).cursor() as cursor:
-        if not rows(cursor, _READY)[0]["ready"]:
-            return {"refused": "sharing needs LangFlow 1.13, started by this kit; run site.yml"}
         cursor.execute("BEGIN")
         try:
-            answer: dict[str, Any] = {"rows": VERBS[verb](cursor, **arguments)}
+            answer: dict[str, Any] = {"rows": _carry_out(cursor, verb, arguments)}
         except RefusedError as error:
             answer = {"refused": str(error)}
+        except cursor.connection.ProgrammingError as error:
+            if error.pgcode != _UNDEFINED_TABLE:
+                raise
+            answer = {"refused": "this needs LangFlow 1.13, started by this kit; run site.yml"}
         cursor.execute("ROLLBACK" if preview or "refused" in answer else "COMMIT")
     return answer
+
+
+def _as_text(moment: datetime) -> str:
+    return f"{moment.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
 
 
 def main() -> int:
     """Return the exit code."""
     try:
         url = json.loads(Path(sys.argv[1]).read_bytes())["database"]
-        print(json.dumps(execute(url, **json.load(sys.stdin))))
+        print(json.dumps(execute(url, **json.load(sys.stdin)), default=_as_text))
     except OSError as error:
         print(error, file=sys.stderr)
         return 1

@@ -15,7 +15,11 @@ _QUERIES = {
     "project": _OWNED.format("folder"),
     "flow": _OWNED.format("flow"),
 }
-_HINTS = {"user": "`users list` shows them", "team": "`teams create` makes one"}
+_HINTS = {
+    "user": "`users list` shows them",
+    "team": "`teams create` makes one",
+    "flow": "`flows list` shows them",
+}
 
 
 class RefusedError(Exception):
@@ -34,7 +38,7 @@ def find(cursor: Any, kind: str, name: str, owner: str = "") -> Row:
     owner_id = owner and find(cursor, "user", owner)["id"]
     found = rows(cursor, _QUERIES[kind], name=name, owner=owner_id)
     if not found:
-        hint = _HINTS.get(kind, "give its exact name, or the ID from the editor's address")
+        hint = _HINTS.get(kind, "give its exact name, or its ID")
         raise RefusedError(f"there is no {kind} {name!r}{f' of {owner}' * bool(owner)}; {hint}")
     if len(found) > 1:
         some = ", ".join(f"{each['name']} ({each['id']})" for each in found[:5])
@@ -42,3 +46,8 @@ def find(cursor: Any, kind: str, name: str, owner: str = "") -> Row:
             f"{len(found)} {kind}s match {name!r}, such as {some}; give --owner or the ID"
         )
     return found[0]
+
+
+def optional_id(cursor: Any, kind: str, name: str, owner: str = "") -> str | None:
+    """Return the ID for a filter, which is off without a name."""
+    return str(find(cursor, kind, name, owner)["id"]) if name else None

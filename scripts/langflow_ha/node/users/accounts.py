@@ -1,4 +1,4 @@
-"""Read and change LangFlow's table of users. The argument is JSON: `verb` and `users`.
+"""Read and change LangFlow's table of users. The argument is JSON: `verb`, `users` and `operator`.
 
 It runs in LangFlow's virtual environment with the service's settings (langflow-admin), so it needs no login.
 LangFlow creates an account's first project and variables at its first login.
@@ -10,10 +10,13 @@ import json
 import os
 import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, suppress
 from datetime import UTC
 from typing import Any
+
+from langflow_ha.inside.state import commands
+from langflow_ha.node.lib.entry_points import entry_points
 
 Row = Mapping[str, Any]
 
@@ -28,6 +31,11 @@ ON CONFLICT DO NOTHING
 """
 SET_ACTIVE = 'UPDATE "user" SET is_active = %s, updated_at = now() WHERE id = %s'
 SET_PASSWORD = 'UPDATE "user" SET password = %s, updated_at = now() WHERE id = %s'  # noqa: S105
+# The directory takes away only a role that it has given.
+SET_ROLE = """
+WITH appointed AS (DELETE FROM langflow_ha_directory_admin WHERE user_id = %(id)s)
+UPDATE "user" SET is_superuser = %(superuser)s, updated_at = now() WHERE id = %(id)s AND is_superuser <> %(superuser)s
+"""
 REPAIR = """
 UPDATE "user" SET username = %(username)s, password = %(password)s, is_active = true, is_superuser = true, updated_at = now()
 WHERE id = %(id)s
@@ -41,6 +49,7 @@ SELECT json_build_object('id', id, 'name', name, 'last_used', last_used_at::time
   'state', CASE WHEN NOT is_active THEN 'revoked' WHEN expires_at < now() THEN 'expired' ELSE 'valid' END)
 FROM apikey WHERE user_id = %s ORDER BY created_at, name
 """
+CHANGED = ("added", "enabled", "disabled", "reset", "restored", "promoted", "demoted")
 BCRYPT_BYTES = 72
 TOKEN_S = 3600
 
@@ -128,7 +137,19 @@ def _switch(cursor: Any, row: Row, *, active: bool) -> Row:
     if row["is_active"] == active:
         return _result(row, "unchanged")
     cursor.execute(SET_ACTIVE, (active, row["id"]))
-    return _result(row, "enabled" if active else "disabled")
+    if active:
+        return _result(row, "enabled")
+    return {**_result(row, "disabled"), "stopped": entry_points(cursor, row["id"])}
+
+
+def _set_role(cursor: Any, row: Row, *, superuser: bool, preview: bool) -> Row:
+    if not superuser and _is_administrator(row):
+        return _result(row, "refused", reason="it is langflow_superuser, which LangFlow needs")
+    if not preview:
+        cursor.execute(SET_ROLE, {"id": row["id"], "superuser": superuser})
+    if row["is_superuser"] == superuser:
+        return _result(row, "unchanged")
+    return _result(row, "promoted" if superuser else "demoted")
 
 
 def _reset(cursor: Any, row: Row, user: Row) -> Row:
@@ -205,10 +226,20 @@ def _change(cursor: Any, verb: str, user: Row) -> Row:
         return _set_password(cursor, row, user["password"])
     if verb == "reset-password":
         return _with_keys(cursor, row, _reset(cursor, row, user), revoke=bool(user.get("revoke")))
+    if verb in ("promote", "demote"):
+        return _set_role(cursor, row, superuser=verb == "promote", preview=user["preview"])
     return _switch(cursor, row, active=verb == "enable")
 
 
-def main(verb: str, users: Sequence[Row]) -> None:
+def _changed(users: Sequence[Row], results: Sequence[Row]) -> Iterator[str]:
+    """Yield the subjects for the audit trail."""
+    for user, done in zip(users, results, strict=False):
+        keys = ", with all API keys" if user.get("revoke") and done["result"] != "refused" else ""
+        if (keys or done["result"] in CHANGED) and not user.get("preview"):
+            yield f"user {done['username']}{keys}"
+
+
+def main(verb: str, users: Sequence[Row], operator: str) -> None:
     """Print the result for each user as one line of JSON, without passwords."""
     import psycopg2
 
@@ -224,6 +255,7 @@ def main(verb: str, users: Sequence[Row]) -> None:
                 results = [_repair_kit(cursor, users[0]["password"])]
             else:
                 results = [_change(cursor, verb, user) for user in users]
+            commands.record(cursor, operator, f"users {verb}", _changed(users, results))
     except psycopg2.Error as error:
         # Later lines may quote a row with its password hash.
         raise SystemExit(str(error).partition("\n")[0]) from None

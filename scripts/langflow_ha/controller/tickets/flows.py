@@ -1,0 +1,28 @@
+"""`langflow-ha flows`. Exit codes: 0 success; 1 refused; 2 wrong usage, or no node answers."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from langflow_ha.controller.site.target import Target, targeted
+from langflow_ha.controller.tickets.options import OwnerOption
+
+app = typer.Typer(no_args_is_help=True)
+
+
+@app.callback()
+def _group() -> None:
+    """Find the users' flows. `runs` pauses and isolates them."""
+
+
+@app.command("list")
+@targeted
+def list_(
+    target: Target,
+    text: Annotated[str, typer.Argument(help="A part of its name, project, endpoint or ID.")] = "",
+    owner: OwnerOption = "",
+) -> None:
+    """List the flows with their owners and IDs."""
+    target.show("flows", target.ask("list-flows", text=text, owner=owner))
