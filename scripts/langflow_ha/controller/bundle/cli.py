@@ -443,6 +443,23 @@ def open_archive(
             opener.check(file, key, machine, _say)
 
 
+@app.command("sbom")
+def write_sbom(
+    system: Annotated[str, typer.Option("--os", help="The LangFlow nodes' system.")] = "debian13",
+    version: VersionOption = "",
+    inventory: InventoryOption = None,
+) -> None:
+    """Print the nodes' Python packages and Go modules as CycloneDX JSON, for a vulnerability scanner."""
+    # The library takes long to import, and playbooks call the other commands.
+    from langflow_ha.controller.bundle import sbom
+
+    with _errors():
+        default, site = _site(_named(inventory))
+        file = langflow.needed_lock(_known([system])[0], version or default, site)
+        programs = dict(sbom.go_programs(lambda text: typer.echo(f"bundle: {text}", err=True)))
+        typer.echo(sbom.document({"langflow": sbom.python_packages(file), **programs}))
+
+
 @app.command("list")
 def list_artefacts() -> None:
     """List the artefacts and verify their checksums."""
