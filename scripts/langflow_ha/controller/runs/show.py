@@ -24,7 +24,7 @@ MOST_LINES = 200
 
 
 def journal_command(run: Mapping[str, Any], tenant: str) -> str:
-    """Return the command that prints a run's lines. The times keep it from reading the whole journal."""
+    """Return the command that prints a run's lines, the newest first. The times keep it from reading the whole journal."""
     limits = [
         f"--{option}=@{datetime.fromisoformat(time).timestamp() + margin:.0f}"
         for option, time, margin in (
@@ -39,6 +39,7 @@ def journal_command(run: Mapping[str, Any], tenant: str) -> str:
         "--quiet",
         "--output=json",
         "--all",
+        "--reverse",
         "--output-fields=MESSAGE",
         f"--lines={MOST_LINES}",
     ]
@@ -54,10 +55,10 @@ async def _lines(remote: Remote, node: Node, command: str) -> list[dict[str, Any
     except (RemoteError, OSError) as error:
         typer.secho(f"warning: no log lines of {node.name}: {error}", fg="yellow", err=True)
         return []
-    entries = (json.loads(line) for line in done.stdout.splitlines() if line.startswith("{"))
+    entries = [json.loads(line) for line in done.stdout.split("\n") if line.startswith("{")]
     return [
         {"at": int(e["__REALTIME_TIMESTAMP"]) / 1e6, "node": node.name, "line": str(e["MESSAGE"])}
-        for e in entries
+        for e in reversed(entries)
     ]
 
 
