@@ -8,11 +8,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-from langflow_ha import DATA
-from langflow_ha.controller.bundle import langflow, lock, stock_lock
+from langflow_ha.controller.bundle import langflow, lock, steps, stock_lock
 from langflow_ha.controller.bundle.site_packages import SitePackages
 
-CACHE = DATA / ".cache/rig"
+CACHE = steps.CACHE / "rig"
 NODES_PYTHON = "3.13"
 UV = [str(Path(sys.executable).with_name("uv")), "--quiet", "--no-python-downloads"]
 
