@@ -25,7 +25,7 @@ from langflow_ha.controller.site.options import (
 )
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.controller.site.target import Target, targeted
-from langflow_ha.controller.tickets.options import LimitOption, SinceOption, note_limit
+from langflow_ha.controller.site.ticket_options import LimitOption, SinceOption, note_limit
 from langflow_ha.node.cluster_status.flows import parse
 
 app = typer.Typer(

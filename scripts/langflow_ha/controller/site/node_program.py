@@ -12,7 +12,7 @@ from typing import Any
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
-from langflow_ha.inside.state.commands import OPERATOR
+from langflow_ha.node.lib import operators
 
 CONFIGS = "/etc/langflow-ha"
 TIMEOUT_S = 75.0
@@ -32,7 +32,7 @@ async def run(
 ) -> dict[str, Any]:
     """Return a program's JSON, or raise NoAnswer. Its changes must be safe to repeat on another node."""
     secrets = f"{CONFIGS}/runs{'@' + tenant if tenant else ''}.secrets"
-    script = f"{OPERATOR}={shlex.quote(operator())} {command} {shlex.join([secrets, *arguments])}"
+    script = f"{operators.VARIABLE}={shlex.quote(operator())} {command} {shlex.join([secrets, *arguments])}"
     if stdin:
         script = f"printf %s {shlex.quote(stdin)} | {script}"
     reasons = []

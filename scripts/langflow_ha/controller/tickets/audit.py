@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from langflow_ha.controller.site.target import Target, targeted
-from langflow_ha.controller.tickets.options import LimitOption, SinceOption, note_limit
+from langflow_ha.controller.site.ticket_options import LimitOption, SinceOption, note_limit
 
 app = typer.Typer(add_completion=False)
 

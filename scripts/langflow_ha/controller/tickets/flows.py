@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from langflow_ha.controller.site.target import Target, targeted
-from langflow_ha.controller.tickets.options import OwnerOption
+from langflow_ha.controller.site.ticket_options import OwnerOption
 
 app = typer.Typer(no_args_is_help=True)
 

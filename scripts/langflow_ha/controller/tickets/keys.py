@@ -9,7 +9,7 @@ from typing import Annotated, BinaryIO
 import typer
 
 from langflow_ha.controller.site.target import Target, targeted
-from langflow_ha.controller.tickets.options import OwnerOption, PreviewOption, note_preview
+from langflow_ha.controller.site.ticket_options import OwnerOption, PreviewOption, note_preview
 from langflow_ha.controller.users import files
 
 app = typer.Typer(help="Find and revoke the users' API keys.", no_args_is_help=True)

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 import typer
 
 from langflow_ha.controller.site.target import Target, targeted
-from langflow_ha.controller.tickets.options import SinceOption
+from langflow_ha.controller.site.ticket_options import SinceOption
 
 app = typer.Typer(add_completion=False)
 

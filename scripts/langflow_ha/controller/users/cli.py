@@ -22,8 +22,8 @@ from langflow_ha.controller.site.options import (
 )
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.controller.site.target import Target, targeted
+from langflow_ha.controller.site.ticket_options import PreviewOption, note_preview
 from langflow_ha.controller.terminal import print_columns, print_fields
-from langflow_ha.controller.tickets.options import PreviewOption, note_preview
 from langflow_ha.controller.users import accounts, files, identities
 from langflow_ha.controller.users.remote import ask
 

@@ -3,8 +3,6 @@
 from collections.abc import Iterable
 from typing import Any
 
-OPERATOR = "LANGFLOW_HA_OPERATOR"
-"""The variable that tells a node's program who runs the command."""
 TABLE = """
 CREATE TABLE IF NOT EXISTS langflow_ha_command (
   at timestamptz NOT NULL, operator text NOT NULL, command text NOT NULL, subject text NOT NULL);

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import json
-import os
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -13,6 +12,7 @@ from typing import Any
 from langflow_ha.inside.state import commands
 from langflow_ha.inside.state import lost as sql
 from langflow_ha.node.background_runs import config, contained
+from langflow_ha.node.lib import operators
 from langflow_ha.node.lib.database import Connection
 from langflow_ha.node.lib.strict import ConfigError
 
@@ -22,7 +22,7 @@ _FLOW_NAMES = "SELECT name, id FROM flow WHERE id = ANY (%s::uuid[])"
 
 
 def _record(cursor: Any, verb: str, subjects: list[str]) -> None:
-    commands.record(cursor, os.environ.get(commands.OPERATOR, ""), f"runs {verb}", subjects)
+    commands.record(cursor, operators.current(), f"runs {verb}", subjects)
 
 
 def execute(url: str, verb: str, jobs: Sequence[str] | None) -> dict[str, Any]:

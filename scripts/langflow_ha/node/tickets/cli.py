@@ -6,7 +6,6 @@ Carry out one request in one transaction, and print the answer. Both are JSON.
 from __future__ import annotations
 
 import json
-import os
 import sys
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
@@ -14,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.inside.state import commands
+from langflow_ha.node.lib import operators
 from langflow_ha.node.lib.database import Connection
 from langflow_ha.node.tickets import (
     audit,
@@ -75,7 +75,7 @@ def _carry_out(cursor: Any, verb: str, arguments: dict[str, object]) -> list[Row
         return LOOKUPS[verb](cursor, **arguments)
     change, command = CHANGES[verb]
     changed = change(cursor, **arguments)
-    commands.record(cursor, os.environ.get(commands.OPERATOR, ""), command, _subjects(changed))
+    commands.record(cursor, operators.current(), command, _subjects(changed))
     return changed
 
 

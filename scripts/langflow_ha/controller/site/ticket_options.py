@@ -1,4 +1,4 @@
-"""The options that narrow a look-up."""
+"""The options that narrow a look-up, or preview a change."""
 
 from __future__ import annotations
 
