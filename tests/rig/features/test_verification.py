@@ -16,6 +16,7 @@ from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.processes import LOOPBACK, free_port, listens, wait_for
 from langflow_ha.drills.api.flows import echo
 
+from tests.support.node import packed
 from tests.support.playbooks import run_playbook, said
 from tests.support.real_haproxy import servers_command
 
@@ -109,6 +110,7 @@ def test_the_role_uses_every_serving_node_and_leaves_nothing(site, tmp_path):
             "verify_nodes": ["n1", "n2", "n3"],
             "verify_superuser_password": PASSWORD,
             "verify_flow_file": str(tmp_path / "echo.json"),
+            "__verify_code": packed(tmp_path),
             "__verify_own_url": url,
             "__verify_balancer_socket": str(tmp_path / "admin.sock"),
         }
