@@ -49,9 +49,9 @@ PLAY = r"""
           - "{{ slash | length }} {{ lookup('template', 'slash.j2') | length }}"
     - {debug: {msg: "{{ item }}"}, loop: [1, 2]}
     # These must fail, and the test compares their messages.
-    - {debug: {msg: "{{ nested.absent }}"}, ignore_errors: true}
-    - {debug: {msg: "{{ circle }}"}, ignore_errors: true}
-    - {debug: {msg: "{{ own | no_such_filter }}"}, ignore_errors: true}
+    - {block: [debug: {msg: "{{ nested.absent }}"}], rescue: [meta: noop]}
+    - {block: [debug: {msg: "{{ circle }}"}], rescue: [meta: noop]}
+    - {block: [debug: {msg: "{{ own | no_such_filter }}"}], rescue: [meta: noop]}
 """
 # Reports the work of every process.
 COUNT = """
@@ -77,7 +77,7 @@ def test_results_and_errors_are_those_of_plain_ansible(tmp_path):
     for name, text in TEMPLATES.items():
         (tmp_path / name).write_text(text)
     plain = run(tmp_path, PLAY, "filters_once")
-    assert "hi new b" in plain and re.search(r"ignored=3", plain)
+    assert "hi new b" in plain and "rescued=3" in plain
     assert run(tmp_path, PLAY, "templates_once") == plain
 
 
