@@ -8,7 +8,7 @@
   failed_when: false
   check_mode: false
 
-- name: Test the VIP if no balancer uses it yet
+- name: Test that the network delivers the VIP to each balancer, before Keepalived's first start
   when:
     - not ansible_check_mode
     # A balancer outside --limit may hold the VIP.
