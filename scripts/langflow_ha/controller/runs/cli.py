@@ -53,7 +53,7 @@ def list_(
     since: SinceOption = "24h",
     limit: LimitOption = 100,
 ) -> None:
-    """List the lost runs, and the isolated and paused flows. Exit code 2: no node answers."""
+    """List the lost runs, and the isolated and paused flows. --since and --limit apply only to --failed. Exit code 2: no node answers."""
     if failed:
         runs = target.ask("failed-runs", flow=flow, owner=owner, since=since, limit=limit)
         target.show("failures", runs)
