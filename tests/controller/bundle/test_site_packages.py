@@ -107,7 +107,7 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Site]:
         (tmp_path / name).mkdir()
     (tmp_path / "kit" / LOCK).write_text(pins)
     monkeypatch.setattr(langflow, "LOCKS", tmp_path / "kit")
-    monkeypatch.setattr(langflow, "READERS", ())
+    monkeypatch.setattr(langflow, "ADDED", ())
     monkeypatch.setattr(artefacts, "DIRECTORY", tmp_path / "artefacts")
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(Indexes, directory=str(served))) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
@@ -173,7 +173,7 @@ def test_extras_wheels_and_a_private_index_reach_lock_and_build(
 def test_a_sites_lock_has_the_libraries_of_the_document_reader(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(langflow, "READERS", ("longtail",))
+    monkeypatch.setattr(langflow, "ADDED", ("longtail",))
     site.want("shared")
     assert site.lock()["longtail"] == "1.0"
 

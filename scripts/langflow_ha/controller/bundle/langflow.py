@@ -24,7 +24,9 @@ ARCHITECTURE = platforms.ARCHITECTURE
 LOCKS = ROOT / "roles" / "langflow" / "files"
 EXTRAS = "postgresql,pgvector"
 READERS = ("clevercsv", "firecrawl-anydoc", "pypdfium2", "python-calamine", "xlrd")
-"""The libraries of the kit's document reader, which every lock has beside LangFlow."""
+"""The libraries of the kit's document reader."""
+ADDED = (*READERS, "py-spy")
+"""What every lock has beside LangFlow. `langflow-ha profile` runs py-spy."""
 PLATFORM = f"{ARCHITECTURE}-manylinux_2_36"
 UV_S = 900
 
@@ -116,7 +118,7 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
     langflow_requirement = requirement(version)
-    pins = run_resolver(command, [langflow_requirement, *READERS], target.name, {})
+    pins = run_resolver(command, [langflow_requirement, *ADDED], target.name, {})
     head = f"# {langflow_requirement} for CPython {command[4]} on {ARCHITECTURE} Linux (glibc 2.36 or newer).\n"
     target.write_text(lock.checked(f"{head}# {' '.join(command)}\n{pins}", version), "utf-8")
     say(f"{target.name}: sha256 {artefacts.sha256(target)}")

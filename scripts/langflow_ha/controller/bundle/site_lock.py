@@ -31,7 +31,7 @@ def _resolve(site: SitePackages, system: str, version: str) -> str:
     start = versions.nearest(version, langflow.versions_of(existing)) or version
     previous = site.packages_lock(langflow.lock_file(system, start))
     local = {lock.wheel_project(wheel.name): wheel for wheel in site.wheels}
-    requirements = [langflow.requirement(version), *langflow.READERS, *site.requirements]
+    requirements = [langflow.requirement(version), *langflow.ADDED, *site.requirements]
     requirements += [f"{name} @ {wheel.as_uri()}" for (name, _), wheel in local.items()]
     with tempfile.TemporaryDirectory(prefix="langflow-ha-") as directory:
         # uv keeps the versions of an existing output file wherever the requirements allow it.

@@ -25,7 +25,7 @@ def _resolve(system: str, version: str, before: str, known: Sequence[lock.Pin]) 
         # LangFlow also accepts these two from its later releases.
         limits.write_text(f"langflow-base=={version}\nlfx<={version}\n", "utf-8")
         files = [f"--output-file={output}", f"--constraints={limits}"]
-        wanted = [requirement, *langflow.READERS]
+        wanted = [requirement, *langflow.ADDED]
         try:
             langflow.run_resolver([*command, *files], wanted, f"LangFlow {version}", {})
         except BuildError as error:
