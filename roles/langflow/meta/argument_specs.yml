@@ -386,7 +386,7 @@ argument_specs:
         elements: dict
         default: []
         no_log: true
-        description: Model providers of all users and visitors, each with `provider`, `url` and `api_key`. See docs/models.md.
+        description: Model providers of all users and visitors, each with `provider`, `url`, `api_key` and optionally `user_header`. See docs/models.md.
       langflow_shared_variables:
         type: list
         elements: dict

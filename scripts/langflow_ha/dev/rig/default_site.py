@@ -50,6 +50,7 @@ class DefaultSite:
             "provider": OPENAI_COMPATIBLE,
             "url": f"{self.model.url}/v1",
             "api_key": "site-key",
+            "user_header": "X-User",
         }
         settings: dict[str, Any] = {
             "langflow_public_url": self.url,

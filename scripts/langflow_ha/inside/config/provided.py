@@ -56,6 +56,12 @@ def path(url: str) -> str:
     return unquote(urlsplit(url).path).rstrip("/")
 
 
+def is_below(url: str, base: str) -> bool:
+    """Tell whether a URL is `base`, or leads to a path below it."""
+    own, other = f"{path(base)}/", f"{path(url)}/"
+    return origin(url) == origin(base) and other.startswith(own) and ".." not in other
+
+
 @dataclass(frozen=True)
 class Key:
     """A secret that may go only to `url` and below, in one of `headers`."""
@@ -67,8 +73,7 @@ class Key:
     for_model: bool = False
 
     def covers(self, url: str) -> bool:
-        own, other = f"{path(self.url)}/", f"{path(url)}/"
-        return origin(url) == origin(self.url) and other.startswith(own) and ".." not in other
+        return is_below(url, self.url)
 
     def check(self, method: str, url: str, header: str) -> None:
         """Raise ValueError if a request must not have the key."""
@@ -105,6 +110,8 @@ class Provided:
     keys: dict[str, Key] = field(default_factory=dict)
     mcp_servers: dict[str, dict[str, Any]] = field(default_factory=dict, repr=False)
     origins: set[tuple[str, str]] = field(default_factory=set)
+    user_headers: list[tuple[str, str]] = field(default_factory=list)
+    """Each URL that gets the user's name, with the header."""
 
     def opens(self, url: str) -> bool:
         """Tell whether a URL has the scheme, host and port of one that the site provides."""
@@ -136,6 +143,8 @@ class Provided:
         names = provider.url_variable, provider.key_variable
         if (url := entry.get("url")) and provider.url_variable:
             self.variables[provider.url_variable] = Shared(url, secret=False, yields_to=names)
+        if header := entry.get("user_header"):
+            self.user_headers.append((url or provider.default_url, header))
         if value := str(entry.get("api_key", "")).strip():
             key = Key(provider.key_variable, value, url or provider.default_url, for_model=True)
             self._add_key(key, names)

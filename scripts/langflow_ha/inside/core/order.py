@@ -5,6 +5,7 @@ ORDER = {
     "uvicorn.server:Server.main_loop": (
         "supervised_workers",
         "shared_files",
+        "deleted_files",
         "graceful_stop",
         "frozen_heap",
     ),
@@ -56,9 +57,18 @@ ORDER = {
         "disabled_owners",
     ),
     "langflow.api.utils.kb_helpers:KBIngestionHelper.perform_ingestion": (
+        "named_users",
         "document_reader",
         "whole_uploads",
     ),
+    # Other rows with the same storage key get their own copies first.
+    "langflow.api.v2.files:delete_file": ("distinct_uploads", "deleted_files"),
+    "langflow.api.v2.files:delete_files_batch": ("distinct_uploads", "deleted_files"),
+    # The user is named before a shared flow's components get a virtual one.
+    "lfx.interface.initialize.loading:get_instance_results": ("named_users", "shared_flows"),
+    # site_keys sends a copy of the headers.
+    "httpx._client:Client._send_single_request": ("named_users", "site_keys"),
+    "httpx._client:AsyncClient._send_single_request": ("named_users", "site_keys"),
     # A lent file's folder counts as the caller's own.
     "lfx.utils.file_path_security:enforce_local_file_access": ("shared_flows", "shared_files"),
     "lfx.custom.custom_component.component:Component.__init_subclass__": (

@@ -52,6 +52,10 @@ RULES: dict[str, dict[str, Rule]] = {
         "provider": (_text("|".join(PROVIDERS)), f"one of {', '.join(PROVIDERS)}"),
         "url": URL,
         "api_key": (_is_key, KEY),
+        "user_header": (
+            _text(r"(?i)x-(?!api-key$)[a-z0-9-]+"),
+            "a header like X-User, which begins with X-",
+        ),
     },
     "shared_variables": {
         "name": (_is_name, "a name like CRM_KEY"),
