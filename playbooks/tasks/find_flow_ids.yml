@@ -5,9 +5,7 @@
     argv: >-
       {{ ['/usr/local/lib/langflow-ha/langflow-admin'] + (['--tenant', item] if item else [])
          + ['script', '/usr/local/bin/langflow-ha-node', 'flow-ids'] }}
-  loop: >-
-    {{ ([''] if inventory_hostname == ansible_play_hosts[0] else [])
-       + __tenants_here | selectattr('nodes.0', 'eq', __name) | map(attribute='name') | list }}
+  loop: "{{ __first_of_instances }}"
   register: __flow_ids
   changed_when: false
   failed_when: false

@@ -2,16 +2,11 @@
 # Each database is read from the first of its LangFlow's nodes.
 - name: Find the shares that wait for a confirmation
   ansible.builtin.command:
-    argv:
-      - /opt/langflow/current/venv/bin/python
-      - -I
-      - /usr/local/bin/langflow-ha-node
-      - tickets
-      - /etc/langflow-ha/runs{{ '@' ~ item if item else '' }}.secrets
+    argv: >-
+      {{ ['/usr/local/lib/langflow-ha/langflow-admin'] + (['--tenant', item] if item else [])
+         + ['script', '/usr/local/bin/langflow-ha-node', 'tickets'] }}
     stdin: '{"verb": "list-shares", "unconfirmed": true}'
-  loop: >-
-    {{ ([''] if inventory_hostname == ansible_play_hosts[0] else [])
-       + __tenants_here | selectattr('nodes.0', 'eq', __name) | map(attribute='name') | list }}
+  loop: "{{ __first_of_instances }}"
   register: __unconfirmed
   changed_when: false
   failed_when: false

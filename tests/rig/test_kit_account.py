@@ -11,9 +11,10 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.cli import app
+from langflow_ha.controller.site import node_program
 from langflow_ha.controller.site.inventory import build_site
 from langflow_ha.controller.site.remote import execute
-from langflow_ha.controller.users import cli, remote
+from langflow_ha.controller.users import cli
 from langflow_ha.controller.users.payload import program
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.user import User
@@ -41,7 +42,7 @@ def admin_command(node, tmp_path, monkeypatch):
     python = shlex.join(["env", *settings, str(node.venv / "bin/python"), "-I", "-"])
     command.write_text(f"#!/bin/sh\nexec {python}\n")
     command.chmod(0o700)
-    monkeypatch.setattr(remote, "ADMIN", str(command))
+    monkeypatch.setattr(node_program, "ADMIN", str(command))
     for module in (session, cli):
         monkeypatch.setattr(module, "SshRemote", LocalRemote)
     return command

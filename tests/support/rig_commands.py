@@ -4,14 +4,16 @@ import shlex
 import sys
 from types import SimpleNamespace
 
+from langflow_ha import ROOT
 from langflow_ha.cli import app
 from langflow_ha.controller.runs import cli as runs
 from langflow_ha.controller.runs import gather, show
 from langflow_ha.controller.site import node_program, target
 from langflow_ha.controller.site.remote import execute
 from langflow_ha.controller.users import cli as users
-from langflow_ha.controller.users import remote
 from typer.testing import CliRunner
+
+from tests.support.node import packed
 
 JOURNAL = """import json, sys
 (wanted,) = (word.removeprefix("--grep=") for word in sys.argv if word.startswith("--grep="))
@@ -25,11 +27,11 @@ class LocalRemote:
     """The shell has a node's `journalctl` and `langflow-admin`."""
 
     async def run(self, node, script, timeout=60):
-        names = ("LANGFLOW_DATABASE_URL", "LANGFLOW_SUPERUSER")
-        settings = [f"{name}={node.rig.environment[name]}" for name in names]
-        admin = shlex.join(["env", *settings, f"{node.rig.venv}/bin/python", "-I", "-"])
+        settings = [f"{name}={value}" for name, value in node.rig.environment.items()]
+        in_unit = ["sh", f"{ROOT}/roles/langflow/files/langflow-admin", "--in-unit"]
+        admin = shlex.join(["env", "-i", *settings, *in_unit, f"{node.rig.venv}/bin/python", "-I"])
         journal = shlex.join([sys.executable, "-c", JOURNAL, str(node.rig.log)])
-        functions = f'admin() {{ {admin}; }}\njournalctl() {{ {journal} "$@"; }}\n'
+        functions = f'admin() {{ shift; {admin} "$@"; }}\njournalctl() {{ {journal} "$@"; }}\n'
         return await execute(["bash", "-s"], functions + script, timeout)
 
 
@@ -38,10 +40,12 @@ def commands(nodes, monkeypatch):
     monkeypatch.setattr(target, "site_or_exit", lambda *_: SimpleNamespace(nodes=members))
     for module in (target, runs, show, users):
         monkeypatch.setattr(module, "SshRemote", LocalRemote)
-    for module, name in ((target, "tickets.cli"), (gather, "background_runs.lost")):
-        monkeypatch.setattr(module, "COMMAND", f"{sys.executable} -m langflow_ha.node.{name}")
-    monkeypatch.setattr(remote, "ADMIN", "admin")
-    monkeypatch.setattr(node_program, "CONFIGS", nodes[0].secrets.parent)
+    if not (archive := nodes[0].home / "langflow-ha-node").exists():
+        packed(archive.parent)
+    monkeypatch.setattr(target, "PROGRAM", (str(archive), "tickets"))
+    monkeypatch.setattr(gather, "COMMAND", f"{sys.executable} {archive} lost-runs")
+    monkeypatch.setattr(gather, "CONFIGS", nodes[0].secrets.parent)
+    monkeypatch.setattr(node_program, "ADMIN", "admin")
 
     def run(line, code=0):
         result = CliRunner().invoke(app, shlex.split(line), catch_exceptions=False)

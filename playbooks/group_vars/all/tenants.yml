@@ -27,3 +27,7 @@ __tenant_databases: "{{ __tenants | tenant_databases }}"
 __tenant_buckets: >-
   {{ __tenants | tenant_buckets(query('ansible.builtin.vars', *__tenants | map(attribute='secrets.access_key')),
                                 query('ansible.builtin.vars', *__tenants | map(attribute='secrets.secret_key'))) }}
+# In a play on the LangFlow nodes: the LangFlows whose first node this is, by tenant. The default instance has an empty name.
+__first_of_instances: >-
+  {{ ([''] if inventory_hostname == ansible_play_hosts[0] else [])
+     + __tenants_here | selectattr('nodes.0', 'eq', __name) | map(attribute='name') | list }}

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 
 import typer
 from rich.console import Console
@@ -49,3 +50,23 @@ def cell(value: object) -> str:
 def print_fields(fields: Mapping[str, object]) -> None:
     """Print each name beside its value."""
     print_columns([(name.replace("_", " "), cell(value)) for name, value in fields.items()])
+
+
+def size(count: float) -> str:
+    """Return a number of bytes for people."""
+    return f"{count / 2**30:,.1f} GiB" if count >= 2**30 else f"{count / 2**20:,.1f} MiB"
+
+
+@contextmanager
+def progress(text: str, total: int | None = None) -> Iterator[Callable[[int], object]]:
+    """Show a bar and the time on standard error, and yield the function that takes the count so far. A log gets lines."""
+    if not sys.stderr.isatty():
+        yield lambda done: typer.echo(f"{text}: {done} of {total}", err=True)
+        return
+    from rich import progress as bars
+
+    columns = (bars.TextColumn("{task.description}", markup=False), bars.BarColumn())
+    figures = (bars.TaskProgressColumn(), bars.TimeElapsedColumn())
+    with bars.Progress(*columns, *figures, console=Console(stderr=True), transient=True) as bar:
+        task = bar.add_task(text, total=total)
+        yield lambda done: bar.update(task, completed=done)

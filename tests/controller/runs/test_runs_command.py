@@ -9,8 +9,8 @@ from uuid import uuid4
 
 import pytest
 from langflow_ha.cli import app
-from langflow_ha.controller.runs import cli
-from langflow_ha.controller.site import node_program, target
+from langflow_ha.controller.runs import cli, gather
+from langflow_ha.controller.site import target
 from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.inside.state import flows
 from langflow_ha.node.background_runs import contained, lost
@@ -36,7 +36,7 @@ def table(job_database, tmp_path, monkeypatch):
     nodes = [SimpleNamespace(name=name, groups={"langflow"}) for name in ("down", "up")]
     monkeypatch.setattr(target, "site_or_exit", lambda *_: SimpleNamespace(nodes=nodes))
     monkeypatch.setattr(cli, "SshRemote", LocalRemote)
-    monkeypatch.setattr(node_program, "CONFIGS", tmp_path)
+    monkeypatch.setattr(gather, "CONFIGS", tmp_path)
     return Table(job_database)
 
 

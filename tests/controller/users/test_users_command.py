@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 from langflow_ha.cli import app
-from langflow_ha.controller.site import target
+from langflow_ha.controller.site import node_program, target
 from langflow_ha.controller.site.remote import RemoteError, execute
 from langflow_ha.controller.users import cli, remote
 from langflow_ha.node.users.accounts import KIT_NAME
@@ -63,7 +63,7 @@ def site(job_database, tmp_path, monkeypatch):
     found = SimpleNamespace(nodes=nodes, url=job_database, argv=tmp_path / "admin.argv")
     monkeypatch.setattr(target, "site_or_exit", lambda *_: found)
     monkeypatch.setattr(cli, "SshRemote", LocalRemote)
-    monkeypatch.setattr(remote, "ADMIN", str(admin))
+    monkeypatch.setattr(node_program, "ADMIN", str(admin))
     return found
 
 
@@ -168,7 +168,7 @@ def test_the_kits_account_is_listed_and_no_command_changes_it(site):
 def test_a_user_who_took_the_kits_name_is_not_made_a_superuser(site):
     password = results("add", "ann")[0]["password"]
     query(site.url, """UPDATE "user" SET username = %s WHERE username = 'ann'""", [KIT_NAME])
-    with pytest.raises(remote.NoAnswer, match="rename or delete"):
+    with pytest.raises(node_program.NoAnswer, match="rename or delete"):
         repair(site)
     assert stored(site, KIT_NAME) == (password, True, False)
 

@@ -108,7 +108,7 @@ def test_a_dropped_table_comes_back(job_database, table):
 def test_a_changed_definition_has_a_new_version():
     text = "".join(schema.MIGRATIONS.values()) + schema.FUNCTIONS
     found = schema.VERSION, hashlib.sha256(text.encode()).hexdigest()[:12]
-    assert found == (14, "ac2a2798a192"), "add a version to MIGRATIONS, and then update this pair"
+    assert found == (15, "072734bb4a57"), "add a version to MIGRATIONS, and then update this pair"
 
 
 @pytest.mark.parametrize("trigger", ["langflow_ha_copy", "langflow_ha_job"])

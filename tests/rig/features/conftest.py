@@ -1,5 +1,6 @@
 """The feature tests use one site with default settings, as its users do. These fixtures replace those of the parent."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -88,6 +89,15 @@ def n2(site):
 @pytest.fixture
 def command(site, monkeypatch):
     return commands(site.nodes, monkeypatch)
+
+
+@pytest.fixture
+def ask(command):
+    def rows(line):
+        (found,) = json.loads(command(f"{line} --json")).values()
+        return found
+
+    return rows
 
 
 @pytest.fixture(scope="session")

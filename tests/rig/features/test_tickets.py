@@ -1,32 +1,27 @@
 """An operator answers tickets about two ordinary users with `langflow-ha`."""
 
-import json
 import re
+import time
 
 import pytest
 from langflow_ha import ROOT
 from langflow_ha.dev.rig.processes import wait_for
+from langflow_ha.node.langflow_exporter import users as exporter
+from langflow_ha.node.lib.database import Connection
 
-from tests.support.rig_flows import add_trigger, asking, echo, failing
+from tests.support import rig_knowledge
+from tests.support.rig_flows import add_trigger, asking, echo, failing, said
 from tests.support.rig_running import build, publish, unique
 from tests.support.rig_sharing import RUN, project_of, share
 
 pytestmark = [pytest.mark.kit, pytest.mark.usefixtures("since_1_13")]
+ON_MACHINES = ("status", "profile")
 AWKWARD = "[red]O'Neil\"s %s \x1b[2J"
 
 
 @pytest.fixture(scope="module")
 def ann(site):
     return site.add_user()
-
-
-@pytest.fixture
-def ask(command):
-    def rows(line):
-        (found,) = json.loads(command(f"{line} --json")).values()
-        return found
-
-    return rows
 
 
 def new_key(user, name):
@@ -73,6 +68,9 @@ def test_each_kind_of_failed_run_has_its_owner_component_and_reason(
     assert shown["node"] in {
         line["node"] for line in shown["log"] if "A component failed" in line["line"]
     }
+    with Connection(rig.database.url, 60).cursor() as cursor:
+        counted = exporter.read(cursor, time.time())
+    assert (ann.name, name, "API Request", 4) in counted.failures
     assert "there is no run" in command(f"runs show {flow}", code=1)
 
 
@@ -127,11 +125,38 @@ def test_tokens_count_for_whoever_ran_the_flow_and_outlast_it(site, rig, model, 
 
     calls = {row["user"]: row["calls"] for row in ask("usage")}
     assert (calls[owner.name], calls[guest.name]) == (1, 2)
+    with Connection(rig.database.url, 60).cursor() as cursor:
+        metrics = list(exporter.metrics(exporter.read(cursor, time.time())))
+    assert f'langflow_model_usage{{user="{guest.name}",unit="calls"}} 2' in metrics
     for by, column, value in (("flow", "id", flow), ("team", "team", team)):
         (row,) = (row for row in ask(f"usage --by {by}") if row[column] == value)
         assert row["input_tokens"] + row["output_tokens"] == total > 0
     (row,) = ask(f"usage --by model --user {guest.name}")
     assert (row["model"], row["calls"]) == (model.requests[0]["model"], 2)
+
+
+@pytest.mark.patch(name="named_users")
+def test_the_model_gateway_gets_the_name_of_whoever_asks(site, rig, ann, bob, model):
+    def names(action):
+        model.headers.clear()
+        action()
+        return {headers.get("x-user") for headers in model.headers if "content-length" in headers}
+
+    flow = ann.save(asking(rig, stream=True), folder_id=(project := project_of(ann)))
+    share(ann, project, bob, RUN)
+    assert names(lambda: said(ann.run(flow))) == {ann.name}
+    assert names(lambda: build(bob, flow, "hello")) == {bob.name}
+    agent = bob.save(asking(rig, "Agent"))
+    assert names(lambda: bob.outcome(bob.background(agent))) == {bob.name}
+    base = rig_knowledge.create(ann)
+    assert names(lambda: rig.outcomes(rig_knowledge.upload(ann, base))) == {ann.name}
+
+    canvas = rig.canvas()
+    forged = {"url_input": f"{model.url}/v1/embeddings", "method": "POST"}
+    forged |= {"headers": [{"key": "X-User", "value": ann.name}]}
+    body = [{"key": "input", "value": "text"}]
+    canvas.add("ChatOutput", input_value=canvas.add("APIRequest", body=body, **forged))
+    assert names(lambda: bob.run(bob.save(canvas))) == {bob.name}
 
 
 def test_the_audit_trail_follows_a_flow_through_a_rename_and_its_deletion(rig, ann, bob, ask):
@@ -153,7 +178,7 @@ def test_the_superusers_role_is_granted_and_taken_at_once(site, ann, bob, ask, c
     def manages(user):
         return [user.send("GET", "/api/v1/users/", via=node).is_success for node in site.nodes]
 
-    assert "promoted" in command(f"users promote {ann.name} --preview")
+    assert "promoted" in command(f"users promote {ann.id} --preview")
     assert manages(ann) == [False, False]
     command(f"users promote {ann.name}")
     granted = manages(ann), manages(bob)
@@ -173,7 +198,9 @@ def test_a_disable_names_what_it_stops(site, rig, ask):
     _, trigger = add_trigger(user, failing(rig, "ScheduleTrigger"))
     user.call("POST", f"/api/v1/triggers/{trigger}/enable")
     shown = ask(f"users show {user.name.upper()}")
+    previewed = ask(f"users disable {user.id} --preview")
     (done,) = ask(f"users disable {user.name}")
+    assert previewed == [done]
     kinds = {each["kind"]: each["name"] for each in done["stopped"]}
     assert kinds.keys() == {"webhook", "public flow", "API key", "trigger"}
     assert (kinds["webhook"], kinds["public flow"]) == ("Hook", "Chat")
@@ -188,11 +215,23 @@ def test_the_commands_of_the_manual_print_the_columns_that_it_shows(site, rig, c
     rig.outcomes(flow)
     ((run,),) = rig.database.sql("SELECT job_id::text FROM job WHERE flow_id = %s", flow)
     (tmp_path / "key").write_text(new_key(user, "nightly")["api_key"])
-    words = {"ann": user.name, "Invoices": name, "leaked.txt": str(tmp_path / "key")}
+    user.call("DELETE", f"/api/v1/flows/{user.save(echo(rig), name='Digest')}")
+    file = user.call("POST", "/api/v2/files", files={"file": ("prices.csv", b"a,b")})
+    user.call("DELETE", f"/api/v2/files/{file['id']}")
+    words = {
+        "ann": user.name,
+        "bob": site.add_user().name,
+        "Invoices": name,
+        "leaked.txt": str(tmp_path / "key"),
+    }
     page = (ROOT / "docs/tickets.md").read_text()
     examples = re.findall(r"^\$ langflow-ha (.*)\n(?:([^$`\n].*)\n)?", page, re.MULTILINE)
     assert len(examples) == page.count("$ langflow-ha")
-    for line, heading in examples:
+    examples.sort(
+        key=lambda each: each[0].startswith(("users disable", "users transfer", "users remove"))
+    )
+    # These need systemd. molecule/shared/tests/test_on_call.py runs them.
+    for line, heading in (each for each in examples if each[0].split()[0] not in ON_MACHINES):
         line = re.sub(r"[0-9a-f-]{36}", run, line)
         printed = command(" ".join(words.get(word, word) for word in line.split()))
         if heading:

@@ -13,8 +13,8 @@ from typing import Any
 import typer
 
 from langflow_ha.controller import terminal
+from langflow_ha.controller.site import node_program
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.controller.site.node_program import NoAnswer, run
 from langflow_ha.controller.site.options import (
     InventoryOption,
     JsonOption,
@@ -26,7 +26,7 @@ from langflow_ha.controller.site.options import (
 )
 from langflow_ha.controller.site.remote import SshRemote
 
-COMMAND = "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node tickets"
+PROGRAM = ("/usr/local/bin/langflow-ha-node", "tickets")
 
 
 @dataclass(frozen=True)
@@ -43,13 +43,21 @@ class Target:
     def site(self) -> Site:
         return site_or_exit(self.lab, self.inventory, self.vault_password_file)
 
-    def ask(self, verb: str, **arguments: object) -> list[dict[str, Any]]:
-        """Return the rows. Exits with 1 if the request was refused, and with 2 if no node answers."""
+    def request(
+        self, verb: str, timeout: float = node_program.TIMEOUT_S, **arguments: object
+    ) -> dict[str, Any]:
+        """Return a node's answer, or raise NoAnswer."""
         check_tenant(self.tenant)
-        request = json.dumps({"verb": verb, **arguments})
+        request = json.dumps({"verb": verb, "operator": node_program.operator(), **arguments})
+        script, site = node_program.as_langflow(PROGRAM, self.tenant, request), self.site
+        with terminal.progress("Waiting for a node"):
+            return dict(asyncio.run(node_program.first_answer(site, SshRemote(), script, timeout)))
+
+    def ask(self, verb: str, **arguments: Any) -> list[dict[str, Any]]:
+        """Return the rows. Exits with 1 if the request was refused, and with 2 if no node answers."""
         try:
-            answer = asyncio.run(run(self.site, SshRemote(), COMMAND, [], self.tenant, request))
-        except NoAnswer as error:
+            answer = self.request(verb, **arguments)
+        except node_program.NoAnswer as error:
             typer.secho(f"error: {error}", fg="red", err=True)
             raise typer.Exit(2) from None
         if refused := answer.get("refused"):

@@ -8,6 +8,8 @@ from typing import Annotated
 
 import typer
 
+COPYING_S = 3600.0
+"""How long a command that copies files may take."""
 _UNITS = {"m": "minutes", "h": "hours", "d": "days"}
 
 

@@ -8,13 +8,12 @@ import typer
 
 from langflow_ha.controller.site.target import Target, targeted
 from langflow_ha.controller.site.ticket_options import OwnerOption
+from langflow_ha.controller.tickets import deleted
 
-app = typer.Typer(no_args_is_help=True)
-
-
-@app.callback()
-def _group() -> None:
-    """Find the users' flows. `runs` pauses and isolates them."""
+app = typer.Typer(
+    help="Find the users' flows, and restore deleted ones. `runs` pauses and isolates them.",
+    no_args_is_help=True,
+)
 
 
 @app.command("list")
@@ -26,3 +25,6 @@ def list_(
 ) -> None:
     """List the flows with their owners and IDs."""
     target.show("flows", target.ask("list-flows", text=text, owner=owner))
+
+
+deleted.add_commands(app, "flow", "flow or project")

@@ -23,20 +23,22 @@ from langflow_ha.controller.site.options import (
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.controller.site.target import Target, targeted
 from langflow_ha.controller.site.ticket_options import PreviewOption, note_preview
-from langflow_ha.controller.terminal import print_columns, print_fields
-from langflow_ha.controller.users import accounts, files, identities
+from langflow_ha.controller.terminal import print_columns, print_fields, progress
+from langflow_ha.controller.users import accounts, files, identities, leaving
 from langflow_ha.controller.users.remote import ask
 
 app = typer.Typer(
     help="Manage LangFlow's accounts, their roles and passwords, and their links to single sign-on.",
     no_args_is_help=True,
 )
+app.add_typer(leaving.app)
 app.add_typer(identities.app)
-Names = Annotated[list[str], typer.Argument(help="User names.")]
+Names = Annotated[list[str], typer.Argument(help="User names or IDs.")]
 PasswordOption = Annotated[
     typer.FileBinaryRead | None,
     typer.Option(help="Read the password from this file (- for stdin) instead of generating one."),
 ]
+_HASHED_AT_ONCE = 48
 _ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 """Without characters that look alike, because people type their first password."""
 
@@ -56,7 +58,7 @@ def list_(target: Target) -> None:
 @targeted
 def add(
     target: Target,
-    users: Names,
+    users: Annotated[list[str], typer.Argument(help="User names.")],
     password_file: PasswordOption = None,
 ) -> None:
     """Add active accounts and print their generated passwords, once. Existing accounts stay as they are."""
@@ -94,6 +96,11 @@ def import_(
     raise typer.Exit(code)
 
 
+@app.command("demote", help="Take the superuser's role away. Exit code 1: a change was refused.")
+@app.command(
+    "promote",
+    help="Make users superusers, who can run any code. Exit code 1: a change was refused.",
+)
 @app.command("enable", help="Enable accounts again. Exit code 1: a change was refused.")
 @app.command(
     "disable",
@@ -104,10 +111,13 @@ def switch(
     target: Target,
     context: typer.Context,
     users: Names,
+    preview: PreviewOption = False,
 ) -> None:
-    """Disable or enable accounts, depending on the command's name."""
-    requests = [{"username": user} for user in users]
-    raise typer.Exit(_report(target, _ask(target, str(context.info_name), requests)))
+    """Disable, enable, promote or demote accounts, depending on the command's name."""
+    requests = [{"username": user, "preview": preview} for user in users]
+    code = _report(target, _ask(target, str(context.info_name), requests))
+    note_preview(preview)
+    raise typer.Exit(code)
 
 
 @app.command()
@@ -123,27 +133,11 @@ def show(target: Target, user: Annotated[str, typer.Argument(help="User name or 
         _print_entry_points("A disable stops:", entry_points)
 
 
-@app.command("demote", help="Take the superuser's role away. Exit code 1: a change was refused.")
-@app.command(
-    "promote",
-    help="Make users superusers, who can run any code. Exit code 1: a change was refused.",
-)
-@targeted
-def change_role(
-    target: Target, context: typer.Context, users: Names, preview: PreviewOption = False
-) -> None:
-    """Promote or demote accounts, depending on the command's name."""
-    requests = [{"username": user, "preview": preview} for user in users]
-    code = _report(target, _ask(target, str(context.info_name), requests))
-    note_preview(preview)
-    raise typer.Exit(code)
-
-
 @app.command("reset-password")
 @targeted
 def reset_password(
     target: Target,
-    user: Annotated[str, typer.Argument(help="User name.")],
+    user: Annotated[str, typer.Argument(help="User name or ID.")],
     password_file: PasswordOption = None,
     revoke_keys: Annotated[
         bool, typer.Option("--revoke-keys", help="Revoke all of the user's API keys too.")
@@ -176,11 +170,24 @@ def _change(
         }
         for user, given in passwords.items()
     ]
+    if verb == "add" and len(requests) > _HASHED_AT_ONCE:
+        _hash_in_parts(target, requests)
     results = _ask(target, verb, requests)
     for request, result in zip(requests, results, strict=True):
         if request["generated"] and result["result"] in ("added", "reset"):
             result["password"] = request["password"]
     return results
+
+
+def _hash_in_parts(target: Target, requests: Sequence[dict[str, Any]]) -> None:
+    """The hashes take nearly all of the time. The accounts are then added in one transaction."""
+    by_id = {request["id"]: request for request in requests}
+    with progress("Hashing the passwords", len(requests)) as advance:
+        for start in range(0, len(requests), _HASHED_AT_ONCE):
+            part = requests[start : start + _HASHED_AT_ONCE]
+            for user in _ask(target, "hash", part):
+                by_id[user["id"]]["hash"] = user["password"]
+            advance(start + len(part))
 
 
 def _ask(target: Target, verb: str, users: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:

@@ -59,7 +59,7 @@ class Bucket(Mock):
         url = urlsplit(request.path)
         query = dict(parse_qsl(url.query, keep_blank_values=True))
         key = unquote(url.path[1:].partition("/")[2])
-        if "range" in request.headers or "x-amz-copy-source" in request.headers:
+        if "range" in request.headers:
             return _error(501, "NotImplemented")
         with self._one_request:
             if not key:
@@ -99,6 +99,11 @@ class Bucket(Mock):
             tag and "if-none-match" in request.headers
         ):
             return _error(412, "PreconditionFailed")
+        if source := request.headers.get("x-amz-copy-source"):
+            if (content := self.objects.get(unquote(source).partition("/")[2])) is None:
+                return _error(404, "NoSuchKey")
+            self.objects[key] = content
+            return 200, b"<CopyObjectResult/>", {}
         if request.command == "PUT":
             self.objects[key] = body
             return 200, b"", {"etag": _tag(body)}

@@ -8,7 +8,16 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.inside.state import accepted, access, commands, documents, logins, shares, usage
+from langflow_ha.inside.state import (
+    accepted,
+    access,
+    commands,
+    deleted,
+    documents,
+    logins,
+    shares,
+    usage,
+)
 
 NAME = "langflow_ha_job"
 LARGE_BYTES = 128 * 1024
@@ -61,6 +70,7 @@ MIGRATIONS = {
     12: documents.TABLE,
     13: shares.TABLES,
     14: usage.TABLE + commands.TABLE,
+    15: deleted.TABLE,
 }
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
@@ -149,8 +159,9 @@ FUNCTIONS = (
     + accepted.TRIGGERS
     + shares.TRIGGERS
     + usage.TRIGGER
+    + deleted.TRIGGERS
 )
-_TABLES = "schema run flow former_owner logout output access graph accepted document share coauthored directory_admin usage command"
+_TABLES = "schema run flow former_owner logout output access graph accepted document share coauthored directory_admin usage command deleted"
 _HAS_TABLES = " AND ".join(f"to_regclass('langflow_ha_{n}') IS NOT NULL" for n in _TABLES.split())
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""

@@ -5,6 +5,8 @@ LangFlow's own tables hold the shares and teams. Nothing is cached, so a change 
 
 # ruff: noqa: S608 - only constants are interpolated
 
+from langflow_ha.inside.state.accounts import KIT_ID
+
 LEVELS = {"read": "view", "execute": "run", "write": "edit", "admin": "edit"}
 """By LangFlow's `permission_level`. Only the owner shares, so `admin` adds nothing."""
 # A share counts only with a row in `langflow_ha_share`, and only while `owner` has the flow or project: a deleted one's
@@ -56,13 +58,13 @@ ON CONFLICT (id) DO UPDATE SET owner = excluded.owner WHERE a.owner <> excluded.
 
 # Each list asks this, and LIMIT keeps it to look-ups by key. Nothing is shared with the kit's own account, because
 # drills find their flows by name.
-GRANTS = """
+GRANTS = f"""
 SELECT s.resource_type, s.resource_id, found.project, s.permission_level
 FROM authz_share s, LATERAL (SELECT owner FROM langflow_ha_share WHERE id = s.id LIMIT 1) a, LATERAL (
   SELECT folder_id FROM flow WHERE s.resource_type = 'flow' AND id = s.resource_id AND user_id = a.owner UNION ALL
   SELECT id FROM folder WHERE s.resource_type = 'project' AND id = s.resource_id AND user_id = a.owner LIMIT 1
 ) found (project)
-WHERE :user NOT IN (a.owner, '5b1f0c7e-93a4-4d26-8e57-c2a6d40b91f3') AND s.target_id = ANY (CAST(:user AS uuid) || ARRAY(
+WHERE :user NOT IN (a.owner, '{KIT_ID}') AND s.target_id = ANY (CAST(:user AS uuid) || ARRAY(
   SELECT team_id FROM authz_team_member m WHERE user_id = :user AND (SELECT is_active FROM authz_team WHERE id = m.team_id)))
 """
 PLACES = {

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from langflow_ha.inside.state import accepted, documents, flows, lost, outputs, schema
+from langflow_ha.inside.state import accepted, deleted, documents, flows, lost, outputs, schema
 from langflow_ha.node.background_runs.config import Limits
 from langflow_ha.node.background_runs.model import Action, Jobs, Orphan, Run
 from langflow_ha.node.cluster_status.flows import parse
@@ -28,6 +28,7 @@ _CLEANUPS = (
     flows.FORGET_DELETED,
     outputs.FORGET,
     documents.FORGET,
+    deleted.FORGET,
 )
 
 

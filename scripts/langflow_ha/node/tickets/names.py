@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import chain, count
+from pathlib import PurePosixPath
 from typing import Any
 
 Row = dict[str, Any]
@@ -26,6 +28,10 @@ class RefusedError(Exception):
     """The message says why, and what to do. Nothing was changed."""
 
 
+class UnknownError(RefusedError):
+    """Nothing has that name."""
+
+
 def rows(cursor: Any, statement: str, **values: object) -> list[Row]:
     """Execute a statement, and return its rows by column."""
     cursor.execute(statement, values)
@@ -39,7 +45,7 @@ def find(cursor: Any, kind: str, name: str, owner: str = "") -> Row:
     found = rows(cursor, _QUERIES[kind], name=name, owner=owner_id)
     if not found:
         hint = _HINTS.get(kind, "give its exact name, or its ID")
-        raise RefusedError(f"there is no {kind} {name!r}{f' of {owner}' * bool(owner)}; {hint}")
+        raise UnknownError(f"there is no {kind} {name!r}{f' of {owner}' * bool(owner)}; {hint}")
     if len(found) > 1:
         some = ", ".join(f"{each['name']} ({each['id']})" for each in found[:5])
         raise RefusedError(
@@ -51,3 +57,23 @@ def find(cursor: Any, kind: str, name: str, owner: str = "") -> Row:
 def optional_id(cursor: Any, kind: str, name: str, owner: str = "") -> str | None:
     """Return the ID for a filter, which is off without a name."""
     return str(find(cursor, kind, name, owner)["id"]) if name else None
+
+
+def taken_names(cursor: Any, table: str, user: str, column: str = "name") -> set[str]:
+    """Return the names that a user has in a table, which allows each once."""
+    statement = f"SELECT {column} AS name FROM {table} WHERE user_id = %(user)s"  # noqa: S608 - constants
+    return {row["name"] for row in rows(cursor, statement, user=user)}
+
+
+def claim_name(name: str, taken: set[str], mark: str, form: str = "{} ({})") -> str:
+    """Return `name`, or if it is taken the first free one with a mark, and add it to `taken`."""
+    marks = chain([mark], (f"{mark}-{number}" for number in count(2)))
+    names = chain([name], (form.format(name, each) for each in marks))
+    taken.add(free := next(each for each in names if each not in taken))
+    return free
+
+
+def claim_file_name(name: str, taken: set[str], mark: str) -> tuple[str, str]:
+    """Return a file's free name without and with its extension. `taken` has the former, as LangFlow's table does."""
+    stem = claim_name(PurePosixPath(name).stem, taken, mark)
+    return stem, stem + PurePosixPath(name).suffix

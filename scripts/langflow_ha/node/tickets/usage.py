@@ -1,35 +1,13 @@
-"""Add up the table of `inside/state/usage.py`."""
-
-# ruff: noqa: S608 - only constants are interpolated
+"""Add up the use of models."""
 
 from __future__ import annotations
 
 from typing import Any
 
+from langflow_ha.node.lib.usage_queries import USAGE
 from langflow_ha.node.tickets.names import Row, optional_id, rows
-
-_SUMS = "sum(calls)::bigint AS calls, sum(input)::bigint AS input, sum(output)::bigint AS output"
-_USED = f"""
-SELECT {{0}}, {_SUMS} FROM langflow_ha_usage
-WHERE day >= (%(since)s::timestamptz AT TIME ZONE 'UTC')::date AND (%(user)s IS NULL OR user_id = %(user)s) GROUP BY {{0}}
-"""
-_TOKENS = "calls, input AS input_tokens, output AS output_tokens"
-_QUERIES = {
-    "user": f"""
-SELECT coalesce(u.username, 'deleted user ' || user_id) AS user, {_TOKENS}
-FROM ({_USED.format("user_id")}) used LEFT JOIN "user" u ON u.id = user_id""",
-    "team": f"""
-SELECT team, {_TOKENS} FROM (
-  SELECT coalesce(t.adom_name, '(no team)') AS team, {_SUMS} FROM ({_USED.format("user_id")}) used
-    LEFT JOIN authz_team_member m USING (user_id) LEFT JOIN authz_team t ON t.id = m.team_id GROUP BY t.id) teams""",
-    "flow": f"""
-SELECT coalesce(f.name, 'deleted flow') AS flow, u.username AS owner, {_TOKENS}, flow_id::text AS id
-FROM ({_USED.format("flow_id")}) used LEFT JOIN flow f ON f.id = flow_id LEFT JOIN "user" u ON u.id = f.user_id""",
-    "model": f"SELECT model, {_TOKENS} FROM ({_USED.format('model')}) used",
-}
 
 
 def summed(cursor: Any, by: str, user: str, since: str) -> list[Row]:
     """Return the calls and tokens of each user, team, flow or model, the most first."""
-    statement = f"{_QUERIES[by]} ORDER BY input + output DESC, 1"
-    return rows(cursor, statement, since=since, user=optional_id(cursor, "user", user))
+    return rows(cursor, USAGE[by], since=since, user=optional_id(cursor, "user", user))

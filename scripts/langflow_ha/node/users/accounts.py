@@ -9,14 +9,17 @@ from __future__ import annotations
 import json
 import os
 import sys
-import time
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from datetime import UTC
 from typing import Any
 
 from langflow_ha.inside.state import commands
+from langflow_ha.inside.state.accounts import KIT_ID
 from langflow_ha.node.lib.entry_points import entry_points
+from langflow_ha.node.lib.tokens import access_token
 
 Row = Mapping[str, Any]
 
@@ -51,11 +54,8 @@ FROM apikey WHERE user_id = %s ORDER BY created_at, name
 """
 CHANGED = ("added", "enabled", "disabled", "reset", "restored", "promoted", "demoted")
 BCRYPT_BYTES = 72
-TOKEN_S = 3600
 
 KIT_NAME = "langflow-ha-kit"
-KIT_ID = "5b1f0c7e-93a4-4d26-8e57-c2a6d40b91f3"
-"""Users can choose their names, so only the ID tells which account may be made a superuser."""
 RESERVED = "it is the kit's own account, which playbooks and drills keep in order"
 
 
@@ -106,20 +106,29 @@ def _listed(row: Row) -> Row:
     }
 
 
+def _hashed(cursor: Any, wanted: Sequence[Row]) -> list[Row]:
+    """Return the users that do not exist, with their passwords' hashes. A long import asks for them in parts."""
+    taken = {KIT_NAME, *(row["username"].lower() for row in _read(cursor))}
+
+    def hashed(user: Row) -> Row:
+        password = user.get("hash") or _hash(user["password"])
+        return {"id": user["id"], "username": user["username"], "password": password}
+
+    with ThreadPoolExecutor(os.cpu_count()) as cores:
+        return list(cores.map(hashed, (u for u in wanted if u["username"].lower() not in taken)))
+
+
 def _add(cursor: Any, wanted: Sequence[Row]) -> list[Row]:
-    before = _read(cursor)
-    new = [
-        {**user, "password": _hash(user["password"])}
-        for user in wanted
-        if not _find(before, user["username"]) and user["username"].lower() != KIT_NAME
-    ]
+    new = _hashed(cursor, wanted)
     # Hashing is slow, so the transaction begins after it.
     with cursor.connection:
         cursor.executemany(INSERT, new)
-    after, results = _read(cursor), []
+    after, results = defaultdict(list), []
+    for each in _read(cursor):
+        after[each["username"].lower()].append(each)
     for user in wanted:
         # The controller chose the ID. It still matches if another node wrote the row and its answer was lost.
-        row = _find(after, user["username"])
+        row = _find(after[user["username"].lower()], user["username"])
         if user["username"].lower() == KIT_NAME:
             results.append(_result(user, "refused", reason=RESERVED))
         elif not row:
@@ -131,12 +140,13 @@ def _add(cursor: Any, wanted: Sequence[Row]) -> list[Row]:
     return results
 
 
-def _switch(cursor: Any, row: Row, *, active: bool) -> Row:
+def _switch(cursor: Any, row: Row, *, active: bool, preview: bool) -> Row:
     if not active and _is_administrator(row):
         return _result(row, "refused", reason="it is langflow_superuser, which LangFlow needs")
     if row["is_active"] == active:
         return _result(row, "unchanged")
-    cursor.execute(SET_ACTIVE, (active, row["id"]))
+    if not preview:
+        cursor.execute(SET_ACTIVE, (active, row["id"]))
     if active:
         return _result(row, "enabled")
     return {**_result(row, "disabled"), "stopped": entry_points(cursor, row["id"])}
@@ -184,19 +194,6 @@ def _set_password(cursor: Any, row: Row, password: str) -> Row:
     return _result(row, "reset")
 
 
-def _token(cursor: Any, row: Row) -> Row:
-    """Sign an access token as LangFlow does at a login."""
-    import jwt
-
-    algorithm = os.environ.get("LANGFLOW_ALGORITHM", "HS256")
-    key = os.environ["LANGFLOW_SECRET_KEY" if algorithm == "HS256" else "LANGFLOW_PRIVATE_KEY"]
-    claims = {"sub": row["id"], "type": "access", "exp": int(time.time()) + TOKEN_S}
-    # By the database's clock, which also dates a new password.
-    cursor.execute("SELECT extract(epoch FROM now())::float8")
-    claims["began"] = cursor.fetchone()[0]
-    return _result(row, "signed", token=jwt.encode(claims, key, algorithm))
-
-
 def _repair_kit(cursor: Any, password: str) -> Row:
     """Create the kit's account, or undo what keeps it from logging in."""
     other = _find([row for row in _read(cursor) if row["id"] != KIT_ID], KIT_NAME)
@@ -215,27 +212,28 @@ def _repair_kit(cursor: Any, password: str) -> Row:
 
 
 def _change(cursor: Any, verb: str, user: Row) -> Row:
-    row = _find(_read(cursor), user["username"])
-    if not row:
+    rows = _read(cursor)
+    by_id = (row for row in rows if row["id"] == user["username"].lower())
+    if not (row := next(by_id, None) or _find(rows, user["username"])):
         return _result(user, "refused", reason="there is no such account")
     if row["id"] == KIT_ID:
         return _result(row, "refused", reason=RESERVED)
     if verb == "token":
-        return _token(cursor, row)
+        return _result(row, "signed", token=access_token(cursor, row["id"]))
     if verb == "set-password":
         return _set_password(cursor, row, user["password"])
     if verb == "reset-password":
         return _with_keys(cursor, row, _reset(cursor, row, user), revoke=bool(user.get("revoke")))
     if verb in ("promote", "demote"):
         return _set_role(cursor, row, superuser=verb == "promote", preview=user["preview"])
-    return _switch(cursor, row, active=verb == "enable")
+    return _switch(cursor, row, active=verb == "enable", preview=bool(user.get("preview")))
 
 
 def _changed(users: Sequence[Row], results: Sequence[Row]) -> Iterator[str]:
     """Yield the subjects for the audit trail."""
     for user, done in zip(users, results, strict=False):
         keys = ", with all API keys" if user.get("revoke") and done["result"] != "refused" else ""
-        if (keys or done["result"] in CHANGED) and not user.get("preview"):
+        if (keys or done.get("result") in CHANGED) and not user.get("preview"):
             yield f"user {done['username']}{keys}"
 
 
@@ -249,6 +247,8 @@ def main(verb: str, users: Sequence[Row], operator: str) -> None:
             cursor = connection.cursor()
             if verb == "list":
                 results = [_listed(row) for row in _read(cursor)]
+            elif verb == "hash":
+                results = _hashed(cursor, users)
             elif verb == "add":
                 results = _add(cursor, users)
             elif verb == "repair-kit":
