@@ -1,8 +1,10 @@
-"""What the person on call uses: the runbooks and the support bundle."""
+"""What the person on call uses: the runbooks, the support bundle, the status and the profiler."""
 
+import json
 import ssl
 import subprocess
 import tarfile
+from pathlib import Path
 
 import httpx
 import pytest
@@ -52,6 +54,35 @@ def test_operators_can_read_a_runbook(site, secrets):
         assert client.get(url).status_code == 401
         page = client.get(url, auth=("operator", secrets["secret_status_page_password"]))
     assert "<code>patronictl list</code>" in page.text
+
+
+def answer(lab, *arguments):
+    """`status` exits with 1 in a lab that cannot fail over."""
+    argv = [tool("langflow-ha"), *arguments, "--lab", lab.name, "--json"]
+    return json.loads(subprocess.run(argv, stdout=subprocess.PIPE, check=False).stdout)
+
+
+def test_the_status_names_what_takes_the_disks_and_reaches_alertmanager(lab, site):
+    status = answer(lab, "status", "--disk")
+    for node in site.nodes:
+        disks = [disk for disk in status["disks"] if disk["node"] == node.name]
+        assert all(disk["free_bytes"] for disk in disks) and any(d["largest"] for d in disks)
+    assert ("table", "flow") in [(row["kind"], row["name"]) for row in status["largest_data"]]
+    monitored = any("monitoring" in node.groups for node in lab.nodes)
+    assert (status["alerting"]["configured"], status["alerting"]["error"]) == (monitored, "")
+
+
+def test_a_profile_shows_langflows_functions_and_restarts_nothing(lab, site, tmp_path):
+    node = next(node for node in site.nodes if "langflow" in node.groups)
+
+    def start():
+        return Engine().execute(node.container, "systemctl", "show", "-pInvocationID", "langflow")
+
+    before = start()
+    options = ("--seconds=3", "--waiting", f"--output={tmp_path}")
+    (found,) = answer(lab, "profile", node.name, *options)["profiles"]
+    assert "<title>main (langflow/__main__.py" in Path(found["flame_graph"]).read_text()
+    assert start() == before
 
 
 def test_the_installed_patroni_gets_the_corrections(site):

@@ -10,6 +10,7 @@ PROGRAMS = {
     "adopt": "node.adopt.judge",
     "adopt-relocate": "node.adopt.relocate",
     "alertmanager-repair": "node.alertmanager.repair",
+    "alerts": "node.status_page.alerts",
     "backend-proxy-save-state": "node.backend_proxy.save_state",
     "backup": "node.backup.cli",
     "canary-traffic": "node.canary.traffic",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from rich.console import Console, Group, RenderableType
 from rich.table import Table
 from rich.text import Text
@@ -74,8 +76,8 @@ def _sites(sites: SiteStatus) -> list[Text]:
     return [*facts, Text("can switch sites now: NO, because", style="bold red"), *reasons]
 
 
-def page(view: ClusterView) -> RenderableType:
-    """Return the whole page."""
+def page(view: ClusterView, more: Sequence[tuple[str, str]] = ()) -> RenderableType:
+    """Return the whole page. `more` has further lines, each with its style."""
     front = "external load balancer (not judged)" if view.behind_balancer else "VIP"
     # No borders, because the table would not fit 80 columns.
     table = Table(
@@ -113,6 +115,7 @@ def page(view: ClusterView) -> RenderableType:
             f"{k.kind} {'none' if k.at is None else age(view.at - k.at)}" for k in view.backup.kept
         )
         parts.append(Text(f"newest backups: {', '.join(ages)}"))
+    parts += [Text(terminal.printable(line), style=style) for line, style in more]
     parts += [Text(f"warning: {w}", style="yellow") for w in view.verdict.warnings]
     if view.sites:
         parts += _sites(view.sites)
@@ -131,6 +134,8 @@ def page(view: ClusterView) -> RenderableType:
     return Group(*parts)
 
 
-def show(view: ClusterView, console: Console | None = None) -> None:
+def show(
+    view: ClusterView, console: Console | None = None, more: Sequence[tuple[str, str]] = ()
+) -> None:
     """Print the page."""
-    (console or terminal.console()).print(page(view))
+    (console or terminal.console()).print(page(view, more))

@@ -12,6 +12,7 @@ from typing import Annotated
 import typer
 
 from langflow_ha import version
+from langflow_ha.controller import terminal
 from langflow_ha.controller.secrets.vault import write_private
 from langflow_ha.controller.site.inventory import Site, SiteError
 from langflow_ha.controller.site.options import (
@@ -61,7 +62,8 @@ def support_bundle(
         if output.exists() or not output.parent.is_dir():
             raise SiteError(f"--output {output}: name a new file in an existing directory")
         hosts, secrets = variables.read(site, vault_password_file)
-        view, nodes = asyncio.run(_gather(site, lines))
+        with terminal.progress("Collecting from the nodes"):
+            view, nodes = asyncio.run(_gather(site, lines))
         files = archive.contents(view, hosts, secrets, nodes)
         files["controller.txt"] = (
             f"langflow-ha {version()}\nansible-core {metadata.version('ansible-core')}\n"
