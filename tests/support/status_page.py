@@ -246,6 +246,19 @@ def results(window: Window = HOUR, end: int = int(AT)) -> dict[str, list[dict[st
         {"metric": {"node": node}, "values": [[end - ago, "1"]]}
         for node, ago in (("n1", 615), ("lf2.corp.example.org", 600))
     ]
+    found["failures"] = [
+        {"metric": {"owner": owner, "flow": FLOW, **component}, "value": [end, runs]}
+        for owner, component, runs in (
+            ("ann", {"component": "Agent"}, "2"),
+            ("ann", {"component": FLOW}, "3"),
+            (FLOW, {}, "4"),
+        )
+    ]
+    found["usage"] = [
+        {"metric": {"user": user, "unit": unit}, "value": [end, str(count * factor)]}
+        for user, factor in (("ann", 1), (FLOW, 1000))
+        for unit, count in (("calls", 2), ("input", 900), ("output", 100))
+    ]
     return {**found, "busiest": flows, "failing": flows, "vip": vip, "database": []}
 
 

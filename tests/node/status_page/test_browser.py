@@ -14,7 +14,7 @@ from langflow_ha.node.status_page.assets import POLICY
 from langflow_ha.node.status_page.model import Page
 from playwright.sync_api import sync_playwright
 
-from tests.support.status_page import alerting, half_down, healthy, made, one_down, plots
+from tests.support.status_page import FLOW, alerting, half_down, healthy, made, one_down, plots
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -125,6 +125,32 @@ def test_the_page_fits_the_screen_has_contrast_and_loads_nothing_else(
     )
     assert {r for r in requests if not r.startswith("data:")} == {url}
     context.close()
+
+
+def test_failures_and_usage_are_charts_and_tables_in_which_markup_is_text(site, browser):
+    site.shown = PAGES["healthy"]
+    with browser.new_context(viewport=PHONE) as context:
+        page = context.new_page()
+        page.clock.install()
+        page.goto(f"http://127.0.0.1:{site.server_port}/ha/", timeout=TIMEOUT_MS)
+        section = page.locator("section[aria-labelledby=users]")
+        for summary in section.locator("summary").all():
+            summary.click()
+
+        def texts(rows, cells):
+            return [row.locator(cells).all_text_contents() for row in section.locator(rows).all()]
+
+        name = f"{FLOW[:80]}…"
+        assert texts("figure", "bdi, b") == [
+            ["ann", "5", name, "4"],
+            ["(none)", "4", name, "3", "Agent", "2"],
+            [name, "1,000,000", "ann", "1,000"],
+        ]
+        assert texts("#table-failures tbody tr", "td")[1] == ["ann", name, name, "3"]
+        assert texts("#table-usage tbody tr", "td")[1] == ["ann", "2", "900", "100"]
+        assert "<" in FLOW and section.locator("bdi *, form, input, button").count() == 0
+        assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+        assert page.evaluate(CONTRAST) == []
 
 
 def test_the_page_refreshes_warns_when_stale_and_can_be_paused(

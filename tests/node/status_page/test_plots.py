@@ -75,12 +75,16 @@ def test_the_queries_count_each_run_once(tmp_path: Path, window: Window) -> None
             f"langflow_throughput{{{once}}}": "_x2 0.01x4 0x23",
             f"langflow_error_rate{{{once}}}": "_x2 1x4 stale",
             f'langflow_runs_total{{{once},result="error"}}': "_x2 3x28",
+            f'langflow_failed_runs{{node="{exporter}",owner="ann",flow="b"}}': "3x30",
+            f'langflow_model_usage{{node="{exporter}",user="ann",unit="calls"}}': "7x30",
         }
     a, b = '{flow_id="a",flow="a"}', '{flow_id="b",flow="b"}'
     lines = {"runs": 2, "failed_runs": 0.5, "errors": 2, "shed": 1, "median": 1, "p99": 2}
     expected: dict[str, dict[str, float]] = {name: {"{}": value} for name, value in lines.items()}
     expected |= {"vip": {'{node="n2"}': 1}, "database": {'{node="n1"}': 1}}
     expected |= {"busiest": {a: 3600, b: 3}, "failing": {a: 900, b: 3}}
+    expected |= {"failures": {'{owner="ann",flow="b"}': 3}}
+    expected |= {"usage": {'{user="ann",unit="calls"}': 7}}
     by_query = {query: expected[name] for name, query in queries(window).items()}
     evaluate(tmp_path, series, by_query | {str(coverage(window, END)[1]["query"]): {"{}": 31}})
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from langflow_ha.node.langflow_exporter import users
 from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question, Run
 from langflow_ha.node.lib.clock import Clock
 from langflow_ha.node.lib.database import Connection
@@ -84,10 +85,11 @@ class Database:
                 if table_exists:
                     cursor.execute(PENDING)
                     pending = tuple(Pending(*row) for row in cursor.fetchall())
+                of_users = users.read(cursor, now) if table_exists and question.users else None
         except ConnectionError as error:
             # Waiting for a connection puts no load on the database, so it does not delay the next poll.
             return Poll(self._clock(), 0.0, error=str(error))
         except OSError as error:
             return Poll(started, self._clock() - started, error=str(error))
         full = len(runs) >= self._most_runs
-        return Poll(started, self._clock() - started, "", now, runs, full, pending)
+        return Poll(started, self._clock() - started, "", now, runs, full, pending, of_users)

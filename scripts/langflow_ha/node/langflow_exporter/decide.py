@@ -27,6 +27,7 @@ from langflow_ha.node.langflow_exporter.model import (
     Run,
     State,
 )
+from langflow_ha.node.langflow_exporter.users import INTERVAL
 from langflow_ha.node.lib.prometheus import OTHER
 
 IDLE = 3600.0
@@ -41,7 +42,11 @@ def decide(config: Config, state: State, looks: Sequence[Poll], now: float) -> D
         state = _apply_poll(config.limits, replace(state, asked_at=None), poll)
     if state.asked_at is not None or now < state.next_at:
         return Decision(state, None)
-    return Decision(replace(state, asked_at=now), _question(config.limits, state))
+    question = _question(config.limits, state)
+    # Also after a failure, so that this query cannot fail every poll.
+    if now >= state.users_due:
+        state, question = replace(state, users_due=now + INTERVAL), replace(question, users=True)
+    return Decision(replace(state, asked_at=now), question)
 
 
 def _question(limits: Limits, state: State) -> Question:
@@ -76,6 +81,7 @@ def _apply_poll(limits: Limits, state: State, poll: Poll) -> State:
         flows=flows,
         recent=tuple(run for run in recent if run.ended > poll.now - limits.window),
         pending=_folded(flows, limits, poll.pending),
+        users=poll.users or state.users,
         looked_at=poll.at,
         # With a backlog, skip the interval and pause only as long as `share` requires.
         next_at=poll.at + pause if poll.full else state.next_at,

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from langflow_ha.node.langflow_exporter.users import Users
+
 BUCKETS = (
     *(0.05, 0.1, 0.15, 0.2, 0.3, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0),
     *(5.0, 7.5, 10.0, 15.0, 20.0, 30.0, 60.0, 120.0, 300.0),
@@ -46,6 +48,8 @@ class Question:
     """A query for the runs that ended after `since`; None reads no finished runs and only establishes the database's time."""
 
     since: float | None
+    users: bool = False
+    """Whether to read `Users` too, which costs more."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +65,7 @@ class Poll:
     full: bool = False
     """Whether the poll hit the row limit, so that more runs may remain."""
     pending: tuple[Pending, ...] = ()
+    users: Users | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +105,8 @@ class State:
     flows: dict[str, Flow] = field(default_factory=dict)
     recent: tuple[Recent, ...] = ()
     pending: tuple[Pending, ...] = ()
+    users: Users = field(default_factory=Users)
+    users_due: float = 0.0
     asked_at: float | None = None
     """Start time of the poll in flight, or None."""
     next_at: float = 0.0

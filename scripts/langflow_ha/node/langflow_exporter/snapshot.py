@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import accumulate
 
+from langflow_ha.node.langflow_exporter import users
 from langflow_ha.node.langflow_exporter.config import Config
 from langflow_ha.node.langflow_exporter.model import BUCKETS, Flow, State
 from langflow_ha.node.lib.pages import as_json
@@ -44,7 +45,8 @@ def metrics_text(snap: Snapshot, now: float) -> bytes:
     """Return the metrics in Prometheus's text format."""
     # Omit stale gauges after a failed poll, because they could mask the other exporter's current values in a maximum. Counters stay, and catch up
     # later.
-    present = [*_window(snap), *_pending(snap)] if _last_poll_succeeded(snap.state) else []
+    gauges = (*_window(snap), *_pending(snap), *users.metrics(snap.state.users))
+    present = gauges if _last_poll_succeeded(snap.state) else ()
     return page([*_flows(snap), *present, *_exporter_metrics(snap, now)])
 
 

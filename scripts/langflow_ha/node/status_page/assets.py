@@ -73,6 +73,9 @@ svg text{fill:var(--dim);font-size:10px}
 .flows li{display:grid;grid-template-columns:1fr auto;gap:0 .5rem}
 .flows bdi{overflow:hidden;text-overflow:ellipsis;white-space:nowrap}
 .bar{grid-column:1/-1;height:4px;fill:currentColor}
+.figures{width:100%;table-layout:fixed;border-collapse:collapse;font-size:.875rem}
+.figures td,.figures th{padding:.25rem .4rem;border-top:1px solid var(--line);text-align:left;vertical-align:top}
+.figures .number{text-align:right;font-variant-numeric:tabular-nums}
 .runbook li{margin:.3rem 0}.runbook ol,.runbook ul{padding-left:1.6rem}
 .runbook pre,.runbook code{background:var(--card)}
 .runbook pre{padding:.5rem;overflow-x:auto}

@@ -11,7 +11,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from langflow_ha.node.lib.prometheus import OTHER
-from langflow_ha.node.status_page.model import Failover, FlowCount, History, Points, Window
+from langflow_ha.node.status_page.model import (
+    Failover,
+    Failure,
+    FlowCount,
+    History,
+    Points,
+    Usage,
+    Window,
+)
 
 HOUR = Window("hour", "Last hour", seconds=3600, step=60, tick=900, fresh=30)
 DAY = Window("day", "Last 24 hours", seconds=86400, step=900, tick=21600, fresh=300)
@@ -21,6 +29,10 @@ _LONGEST_NAME = 80
 _OWNER_STEP = 15
 """Seconds between samples of a role's owner, which is the precision of a failover's time."""
 _OWNERS = {"vip": "langflow_ha_vip_held", "database": "patroni_primary"}
+_OF_USERS = {
+    "failures": "max by (owner, flow, component) (langflow_failed_runs)",
+    "usage": "max by (user, unit) (langflow_model_usage)",
+}
 _FAILED_RUNS = "langflow_throughput * langflow_error_rate"
 
 Request = tuple[str, dict[str, str | int]]
@@ -58,6 +70,7 @@ def requests(window: Window, end: int, run_window: float) -> dict[str, Request]:
         },
         "busiest": top("", "langflow_throughput"),
         "failing": top('{result="error"}', _FAILED_RUNS),
+        **{name: ("query", {"query": query, "time": end}) for name, query in _OF_USERS.items()},
     }
 
 
@@ -93,7 +106,29 @@ def history(window: Window, end: int, results: Mapping[str, Result]) -> History:
         failovers=tuple(sorted(failovers, key=lambda failover: failover.at)),
         busiest=_flows(results["busiest"]),
         failing=_flows(results["failing"]),
+        failures=_failures(results["failures"]),
+        usage=_usage(results["usage"]),
     )
+
+
+def _failures(result: Result) -> tuple[Failure, ...]:
+    """Prometheus drops an empty label."""
+    found = []
+    for row in result:
+        owner, flow, component = (
+            _short(row["metric"].get(n, "")) for n in ("owner", "flow", "component")
+        )
+        found.append(Failure(owner, flow, component, float(row["value"][1])))
+    return tuple(sorted(found, key=lambda failure: (-failure.runs, failure.owner, failure.flow)))
+
+
+def _usage(result: Result) -> tuple[Usage, ...]:
+    users: dict[str, dict[str, float]] = {}
+    for row in result:
+        labels = row["metric"]
+        users.setdefault(labels.get("user", ""), {})[labels["unit"]] = float(row["value"][1])
+    found = (Usage(_short(user), **counts) for user, counts in users.items())
+    return tuple(sorted(found, key=lambda usage: (-usage.input - usage.output, usage.user)))
 
 
 def _points(result: Result) -> Points:
@@ -122,5 +157,8 @@ def _flows(result: Result) -> tuple[FlowCount, ...]:
 
 
 def _name(labels: Mapping[str, str]) -> str:
-    name = "All other flows" if labels["flow_id"] == OTHER else labels["flow"]
+    return _short("All other flows" if labels["flow_id"] == OTHER else labels["flow"])
+
+
+def _short(name: str) -> str:
     return name if len(name) <= _LONGEST_NAME else f"{name[:_LONGEST_NAME]}…"

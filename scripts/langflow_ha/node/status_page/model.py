@@ -132,10 +132,30 @@ class Failover:
 
 @dataclass(frozen=True, slots=True)
 class FlowCount:
-    """A flow and a number of its runs. The name is a user's text."""
+    """A bar of a chart, such as a flow and a number of its runs. The name is a user's text."""
 
     name: str
     runs: float
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """The runs of a flow that have failed in one component. The names are users' text, and may be empty."""
+
+    owner: str
+    flow: str
+    component: str
+    runs: float
+
+
+@dataclass(frozen=True, slots=True)
+class Usage:
+    """A user's calls of chat models, and their tokens."""
+
+    user: str
+    calls: float = 0
+    input: float = 0
+    output: float = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +167,9 @@ class History:
     failovers: tuple[Failover, ...]
     busiest: tuple[FlowCount, ...]
     failing: tuple[FlowCount, ...]
+    failures: tuple[Failure, ...] = ()
+    """Like `usage`, they have a period of their own. The most come first."""
+    usage: tuple[Usage, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

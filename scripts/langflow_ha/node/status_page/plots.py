@@ -59,8 +59,8 @@ def section(windows: Sequence[Plots]) -> Iterator[str]:
         if known:
             yield '<div class="plots">'
             yield from (_chart(chart, window, known) for chart in _CHARTS)
-            yield _flows("Busiest flows, by runs", known.busiest, "blue", "No runs")
-            yield _flows("Most failing flows", known.failing, "red", "No failed runs")
+            yield bars("Busiest flows, by runs", known.busiest, "blue", "No runs")
+            yield bars("Most failing flows", known.failing, "red", "No failed runs")
             yield _failovers(known.failovers)
             yield "</div>"
         yield "</details>"
@@ -164,10 +164,11 @@ def _marker(failover: Failover, x: float) -> str:
     return f'<path class="mark {failover.role}" d="M{x:.1f} {shape}M{x:.1f} 7V{_BOTTOM}"/>'
 
 
-def _flows(title: str, flows: Sequence[FlowCount], colour: str, empty: str) -> str:
+def bars(title: str, flows: Sequence[FlowCount], colour: str, empty: str) -> str:
+    """Return a bar chart. The first bar is the longest."""
     rows = "".join(
         f'<li><bdi title="{escape(flow.name)}">{escape(flow.name)}</bdi> <b>{flow.runs:,.0f}</b>'
-        f'<svg class="bar {colour}" aria-hidden="true"><rect width="{max(flow.runs / flows[0].runs, 0.01):.0%}" height="4" rx="2"/></svg></li>'
+        f'<svg class="bar {colour}" aria-hidden="true"><rect width="{max(flow.runs / max(flows[0].runs, 1), 0.01):.0%}" height="4" rx="2"/></svg></li>'
         for flow in flows
     )
     return _list(title, "flows", rows, empty)

@@ -14,7 +14,7 @@ from langflow_ha.node.cluster_status.model import DrillStatus, SiteStatus, as_da
 from langflow_ha.node.cluster_status.words import figure, site_facts
 from langflow_ha.node.lib.prometheus import gauge
 from langflow_ha.node.lib.prometheus import page as as_page
-from langflow_ha.node.status_page import plots
+from langflow_ha.node.status_page import plots, users
 from langflow_ha.node.status_page.assets import SCRIPT, STYLE
 from langflow_ha.node.status_page.model import Chip, Event, Layer, Level, Page, Plots
 from langflow_ha.node.status_page.runbooks import INDEX as RUNBOOKS
@@ -99,6 +99,7 @@ def _document(page: Page, windows: Sequence[Plots]) -> Iterator[str]:
     yield from _contained_flows(page)
     yield from _alerts(page)
     yield from plots.section(windows)
+    yield from users.section(windows)
     yield from _layers(page.layers)
     yield from _events(page.events)
     yield from _drills(cluster.drills)
