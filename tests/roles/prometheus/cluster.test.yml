@@ -212,6 +212,25 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 5m
         exp_samples: []
+  # A playbook's restart is slow, and then stuck.
+  - name: LangflowHealthCheckFailing (warning) does not
+    interval: 5s
+    input_series:
+      - {series: 'langflow_ha_check_consecutive_failures{job="agent",node="n1",check="langflow"}', values: "0x3 1 2 3 4 5x240"}
+      - {series: 'langflow_ha_planned_restart_timestamp_seconds{job="node",node="n1"}', values: "10x248"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+  - name: LangflowHealthCheckFailing (warning) fires
+    interval: 5s
+    input_series:
+      - {series: 'langflow_ha_check_consecutive_failures{job="agent",node="n1",check="langflow"}', values: "0x3 1 2 3 4 5x240"}
+      - {series: 'langflow_ha_planned_restart_timestamp_seconds{job="node",node="n1"}', values: "10x248"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
+        eval_time: 17m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
   # This node's LangFlow fails during a graceful restart on another node.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s

@@ -30,6 +30,27 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
         eval_time: 90m
         exp_samples: []
+  # One run every two hours. The first flow always fails, and the second has succeeded in between.
+  - name: LangflowFlowFailing (warning) does not
+    interval: 10m
+    input_series:
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="error"}', values: "0x2 1x11 2x11 3x11"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="g",flow="G",result="error"}', values: "0x2 1x11 2x11 3x11"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="g",flow="G",result="success"}', values: "0x20 1x18"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
+        eval_time: 4h
+        exp_samples: []
+  - name: LangflowFlowFailing (warning) fires
+    interval: 10m
+    input_series:
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="error"}', values: "0x2 1x11 2x11 3x11"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="g",flow="G",result="error"}', values: "0x2 1x11 2x11 3x11"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="g",flow="G",result="success"}', values: "0x20 1x18"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
+        eval_time: 5h30m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
   # Two runs every six minutes, and all fail.
   - name: LangflowFlowFailing (warning) fires
     interval: 1m

@@ -68,14 +68,15 @@ groups:
           description: "No standby confirms the primary's commits, so users' requests hang. Nothing that was acknowledged is lost."
           runbook_url: docs/runbooks/LangflowWritesWait.md
       # Excludes the check `whole`, which only says that some LangFlow is drained, and a LangFlow in a graceful restart. A database failover ends
-      # before this fires. LangFlow may be down for one minute in five, because every change of its settings restarts it.
+      # before this fires. LangFlow may be down for one minute in five, and for 15 minutes while a playbook restarts it.
       # A standby site has neither LangFlow nor a primary, and LangFlow needs some minutes to start after a promotion.
       - alert: LangflowHealthCheckFailing
         expr: >-
           (langflow_ha_check_consecutive_failures{check!~"whole|langflow|memory|work"} >= 3
           or langflow_ha_check_consecutive_failures{check=~"langflow|memory|work"} >= 3
           unless avg_over_time(langflow_ha_check_ok[5m]) > 0.8
-          unless on (node) langflow_ha_recycling == 1)
+          unless on (node) langflow_ha_recycling == 1
+          unless on (node) time() - (langflow_ha_planned_restart_timestamp_seconds > 0) < 900)
           unless (langflow_ha_check_consecutive_failures{check=~"langflow|memory|work|postgresql|usable"} and on () last_over_time(langflow:site_standby:newest[3m]))
         for: 15s
         labels: {severity: warning, level: seconds}

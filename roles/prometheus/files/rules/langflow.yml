@@ -44,12 +44,14 @@ groups:
           runbook_url: docs/runbooks/LangflowErrorBudgetBurn.md
       - alert: LangflowFlowFailing
         # At ten runs an hour, runs can be ten minutes apart, so the last result is kept until the next run.
-        expr: last_over_time(langflow:run_errors:ratio_rate5m[5m]) > 0.2 and on (flow_id) langflow:runs:increase1h >= 10
+        expr: >-
+          last_over_time(langflow:run_errors:ratio_rate5m[5m]) > 0.2 and on (flow_id) langflow:runs:increase1h >= 10
+          or last_over_time(langflow:run_errors:always[20m])
         for: 10m
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the runs of flow {{ $labels.flow }} are failing"
-          description: "For ten minutes, over 20 % of this flow's runs have ended with a component error. The cluster itself may be healthy."
+          description: "For ten minutes, over 20 % of this flow's runs have ended with a component error, or a rarely used flow fails every time. The cluster itself may be healthy."
           runbook_url: docs/runbooks/LangflowFlowFailing.md
       # Use the node that ran the latest comparison. Another node may still export an older result.
       # Keeps the last value, so that a database failover does not resolve the alert.

@@ -60,6 +60,14 @@ groups:
     rules:
       - record: langflow:run_duration_seconds:p99_baseline
         expr: avg_over_time(langflow:run_duration_seconds:p99_1h[7d] offset 1d)
+      # For flows that run rarely: failures in three different hours, and no success, in the last six hours or four days.
+      - record: langflow:run_errors:always
+        expr: >-
+          group by (flow_id, flow) (
+          (count_over_time((increase(langflow_runs_total{result="error"}[1h]) > 0)[6h:1h]) >= 3
+          unless on (flow_id) increase(langflow_runs_total{result="success"}[6h]) > 0)
+          or (count_over_time((increase(langflow_runs_total{result="error"}[1h]) > 0)[4d:1h]) >= 3
+          unless on (flow_id) increase(langflow_runs_total{result="success"}[4d]) > 0))
   # Windows of the error budget. It covers only the first LangFlow, so the responses of the tenants' backends are subtracted.
   - name: langflow-edge
     interval: 30s
