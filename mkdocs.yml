@@ -108,6 +108,7 @@ nav:
       - flows_schedule.yml: playbooks/flows_schedule.md
       - restore.yml: playbooks/restore.md
       - restore_tenant.yml: playbooks/restore_tenant.md
+      - staging_copy.yml: playbooks/staging_copy.md
       - verify_backup.yml: playbooks/verify_backup.md
       - adopt.yml: playbooks/adopt.md
       - adopt_undo.yml: playbooks/adopt_undo.md

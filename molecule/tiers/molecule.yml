@@ -1,5 +1,6 @@
 ---
 # The data tier on one Debian 13 node. LangFlow and balancers on two Debian 12 nodes, in active-standby mode.
+# At the end, a second lab of one node becomes its staging copy.
 ansible:
   env:
     LAB_OPTIONS: --topology tiers --subnet 198.18.21.0/24
@@ -20,4 +21,5 @@ scenario:
     - side_effect ../shared/adopt_postgresql.yml
     - verify
     - side_effect ../shared/adopt_postgresql_undo.yml
+    - verify tests
     - destroy

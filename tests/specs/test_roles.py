@@ -45,6 +45,7 @@ WITHOUT_SERVICE = {
         "rotate_secrets",
         "shared_settings",
         "site_change",
+        "staging",
         "switchover",
         "tls",
         "unread",

@@ -49,3 +49,10 @@ restore_instances: >-
        | map('list') | map('items2dict') | list }}
 restore_tenant_names: "{{ __tenants | map(attribute='name') | list }}"
 restore_tenant_units: "{{ __tenants_here | map(attribute='unit') | list }}"
+staging_site_name: "{{ backup_site_name }}"
+staging_inventory: "{{ inventory_dir }}"
+staging_node_name: "{{ __name }}"
+staging_command: "{{ __controller_command }}"
+staging_patroni_url: "{{ backup_patroni_url }}"
+staging_superuser: "{{ langflow_superuser | default('admin') }}"
+staging_instances: "{{ __first_of_instances }}"

@@ -62,7 +62,15 @@
     argv: "{{ [restore_command, 'flow', restore_flow_id, '--plan'] + __restore_snapshot }}"
   register: __restore_flow_plan
   changed_when: false
+  failed_when: false
   check_mode: false
+  when: restore_what == 'flow'
+
+- name: Refuse to restore a flow that the backup lacks
+  ansible.builtin.assert:
+    that: __restore_flow_plan.rc == 0
+    fail_msg: "Nothing was changed. {{ __restore_flow_plan.stderr_lines | default([]) | last | default(__restore_flow_plan.msg) }}"
+    quiet: true
   when: restore_what == 'flow'
 
 - name: Show the restore plan
@@ -100,7 +108,8 @@
     __restore_flow_lines: >-
       {{ ['Flow ' ~ __restore_flow.name ~ ' as of ' ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_flow.backup.at)
           ~ (' replaces the current flow, which is kept as a file.' if __restore_flow.replaces else ' is recreated, because it no longer exists.')
-          ~ (' Its project no longer exists, so it is restored to the project ' ~ __restore_flow.project ~ '.' if __restore_flow.moves else '')]
+          ~ (' Its project no longer exists, so it is restored to the project ' ~ __restore_flow.project ~ '.' if __restore_flow.moves else '')
+          ~ (' Its project ' ~ __restore_flow.project ~ ' is recreated too.' if __restore_flow.new_project | default(false) else '')]
          if __restore_flow else [] }}
 
 - name: Refuse a database restore that failed the pre-checks

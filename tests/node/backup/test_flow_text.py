@@ -67,6 +67,23 @@ def test_a_flow_is_exported_and_restored_unchanged(url, server, tmp_path, monkey
     assert json.loads(Path(report["kept_aside"]).read_text("utf-8"))["tags"] == data
 
 
+@pytest.mark.parametrize(
+    "loss", ["DELETE FROM folder", "UPDATE folder SET user_id = gen_random_uuid()"]
+)
+def test_a_flows_project_comes_back_with_it(url, server, tmp_path, monkeypatch, loss):
+    flow, ((project,),) = add(url, "{}"), query(url, "SELECT id FROM folder")
+    sources.export_flows(server, "langflow", tmp_path / "export", "1.13.0")
+    query(url, f"DELETE FROM flow; {loss}")
+    query(url, """INSERT INTO folder SELECT gen_random_uuid(), 'Another', id FROM "user" """)
+    monkeypatch.setattr(restore, "live", lambda *_: server)
+    monkeypatch.setattr(restore, "find_flow", lambda *_: sources.find_flow(tmp_path, flow))
+    saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
+    run = FakeRun({"snapshots": shell.Done(0, json.dumps([saved]), "")})
+    restore.flow(Catalog(configured(tmp_path), run), flow, None, "", write=True)
+    own = "SELECT p.name, p.id = %s FROM folder p JOIN flow f ON (f.folder_id, f.user_id) = (p.id, p.user_id)"
+    assert query(url, own, (project,)) == [("Project", loss.startswith("DELETE"))]
+
+
 def test_an_export_of_an_earlier_kit_restores(url, server):
     add(url, '{"nodes": []}')
     before = query(url, CONTENT)

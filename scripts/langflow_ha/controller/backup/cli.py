@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import asyncio
 import json
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from langflow_ha.controller import terminal
+from langflow_ha.controller.backup import staging
 from langflow_ha.controller.backup.gather import NoAnswer, ask
 from langflow_ha.controller.backup.render import page, wrong
 from langflow_ha.controller.site.options import (
@@ -43,7 +45,8 @@ def list_(
     """List all backups. Exit code 0: healthy; 1: a backup is missing, too old or damaged; 2: no node answers."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
-        node, report = asyncio.run(ask(site, SshRemote()))
+        with terminal.progress("Listing the backups"):
+            node, report = asyncio.run(ask(site, SshRemote()))
     except NoAnswer as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
@@ -53,3 +56,24 @@ def list_(
         # Let a narrow terminal wrap lines, because a truncated label is useless.
         terminal.console(FEWEST_COLUMNS).print(page(report, node))
     raise typer.Exit(1 if wrong(report) else 0)
+
+
+@app.command(hidden=True)
+def copy(
+    source: Annotated[Path, typer.Argument(help="Production's inventory.")],
+    receiver: Annotated[str, typer.Argument(help="The staging site's primary.")],
+    inventory: InventoryOption = None,
+    source_vault_password_file: Path | None = None,
+    plan: Annotated[bool, typer.Option("--plan", help="Only check that it is possible.")] = False,
+) -> None:
+    """Stage production's newest backup at this site. playbooks/staging_copy.yml runs this, and swaps it in."""
+    site = site_or_exit("", inventory, None)
+    production = site_or_exit("", source, source_vault_password_file)
+    try:
+        chosen = asyncio.run(staging.plan(production, site, site.node(receiver), SshRemote()))
+        stopped = {} if plan else staging.carry(chosen, production, site)
+    except staging.CopyError as error:
+        typer.secho(f"error: {error}", fg="red", err=True)
+        raise typer.Exit(1) from error
+    report = {"site": production.name, "sender": chosen.sender.name, "stopped": stopped}
+    typer.echo(json.dumps(report | {"tenants": chosen.tenants, "skipped": chosen.skipped}))

@@ -18,6 +18,7 @@ from typing import Any
 from langflow_ha import DATA
 from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.filters.members import MemberError, member_address, member_name
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.site import peer, sudo
 from langflow_ha.controller.site.secret_forms import FORMER, kit_password
 from langflow_ha.node.cluster_status.model import POOLS
@@ -95,6 +96,8 @@ class Site:
     """The other site's inventory directory, if the site is one of a pair."""
     witness: Node | None = None
     """The pair's witness, which is not among `nodes`."""
+    secret_keys: Mapping[str, str] = field(default_factory=dict)
+    """LangFlow's secret key, by tenant. The default instance has an empty name."""
 
     def __repr__(self) -> str:
         return f"Site({self.name}, {len(self.nodes)} nodes, {self.url})"
@@ -194,7 +197,7 @@ def _inventory_variables(
             return {
                 name: templar.template(value)
                 for name, value in values.items()
-                if pattern.match(name) or name in more
+                if pattern.match(name) or name in more or secret_kind(name) == "key"
             } | {"group_names": [group.name for group in host.get_groups()]}
 
         # The inventory's other hosts may have variables that cannot be evaluated here.
@@ -288,6 +291,11 @@ def build_site(
         if other
         else None,
         witness=nodes[witnesses[0]] if other and witnesses else None,
+        secret_keys={
+            "" if name == SECRET_KEY else name.split("_")[2]: str(key)
+            for name, key in shared.items()
+            if name == SECRET_KEY or secret_kind(name) == "key"
+        },
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ssl
 import uuid
 from functools import cached_property
 from typing import Any, Protocol
@@ -23,11 +24,13 @@ class Server(Protocol):
 class User:
     """Requests go to `node`, unless one names another with `via`."""
 
-    def __init__(self, node: Server, name: str, password: str) -> None:
+    def __init__(
+        self, node: Server, name: str, password: str, trust: ssl.SSLContext | bool = True
+    ) -> None:
         self.node, self.name = node, name
         # One connection for each request, as from the balancer.
         limits = httpx.Limits(max_connections=None, max_keepalive_connections=0)
-        self.http = httpx.Client(timeout=180, trust_env=False, limits=limits)
+        self.http = httpx.Client(timeout=180, trust_env=False, limits=limits, verify=trust)
         login = self.call("POST", "/api/v1/login", data={"username": name, "password": password})
         self.http.cookies.clear()
         self.bearer = {"authorization": f"Bearer {login['access_token']}"}

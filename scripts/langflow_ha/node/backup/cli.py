@@ -27,6 +27,7 @@ from langflow_ha.node.backup import (
     promotion,
     restore,
     restore_test,
+    staging,
     tenant_restore,
 )
 from langflow_ha.node.backup.catalog import Catalog
@@ -168,6 +169,20 @@ def _swap(catalog: Catalog, arguments: argparse.Namespace) -> int:
     tenant = catalog.config.find_tenant(arguments.tenant)
     kept = tenant_restore.swap(live(catalog.config.database, catalog.run), tenant)
     print(json.dumps({"kept_aside": kept}))
+    return OK
+
+
+def _copy(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    steps: dict[str, Callable[[], object]] = {
+        "offer": lambda: staging.offer(catalog) | {"primary": is_primary(catalog.config.database)},
+        "accept": lambda: staging.accept(catalog, json.load(sys.stdin)),
+        "receive": lambda: staging.receive(catalog, arguments.tenants),
+        "swap": lambda: staging.swap(catalog, arguments.tenants),
+    }
+    if arguments.step == "send":
+        staging.send(catalog, arguments.tenants)
+    else:
+        print(json.dumps(steps[arguments.step]()))
     return OK
 
 
@@ -336,6 +351,9 @@ def _arguments() -> argparse.ArgumentParser:
             default=0,
             help="timeline to follow; default: the one active at the target time, or the current one",
         )
+    copy = command("copy", _copy, "one step of staging_copy.yml")
+    copy.add_argument("step", choices=("offer", "accept", "send", "receive", "swap"))
+    copy.add_argument("tenants", nargs="*")
     command("load", _load, "replace an external database's contents with the staged dump")
     command("query", _query, "run the psql script on standard input in LangFlow's database")
     command("fits", _fits, "check that the staged database can still replace the current one")

@@ -70,7 +70,7 @@ class Tenant:
     """Owns both databases."""
     database: str
     vector_database: str
-    files_store: ObjectStore
+    files_store: ObjectStore | None
 
     @property
     def databases(self) -> tuple[str, str]:

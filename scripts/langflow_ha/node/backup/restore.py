@@ -34,6 +34,7 @@ from langflow_ha.node.backup.sources import (
     local_copy,
     refuse_newer,
     write_flow,
+    write_project,
 )
 from langflow_ha.node.backup.uploads import Recorder
 from langflow_ha.node.lib.files import write_atomically
@@ -256,9 +257,18 @@ def _logs(catalog: Catalog, chosen: Backup, at: float | None, label: str) -> lis
     return [] if label else upload_log.needed(catalog.snapshots.saved(), chosen, at)
 
 
-def _replay(catalog: Catalog, logs: Sequence[Backup], chosen: Backup, at: float | None) -> None:
-    """Bring the local copy from the snapshot `chosen` to the time `at`."""
-    log, copy = (local_copy(catalog.config, kind) for kind in (Kind.UPLOADS, Kind.FILES))
+def newest_files(catalog: Catalog, into: Path) -> None:
+    """Write the newest files in the backup to a directory."""
+    chosen = snapshot_at(catalog.snapshots.saved(), Kind.FILES, None, "")
+    catalog.snapshots.restore(chosen.label, local_copy(catalog.config, Kind.FILES), into)
+    _replay(catalog, _logs(catalog, chosen, None, ""), chosen, None, into)
+
+
+def _replay(
+    catalog: Catalog, logs: Sequence[Backup], chosen: Backup, at: float | None, copy: Path
+) -> None:
+    """Bring a copy of the snapshot `chosen` to the time `at`."""
+    log = local_copy(catalog.config, Kind.UPLOADS)
     # All in one directory, because the entries of several nodes may alternate.
     together = log.with_name(f"{log.name}-restored")
     shutil.rmtree(together, ignore_errors=True)
@@ -328,7 +338,7 @@ def files(catalog: Catalog, at: float | None, label: str) -> dict[str, Any]:
     kept = [backup for backup in catalog.snapshots.saved() if backup.type == REPLACED][-1]
     with metrics.stopwatch() as watch:
         catalog.snapshots.restore(chosen.label, source.directory, source.directory)
-        _replay(catalog, logs, chosen, at)
+        _replay(catalog, logs, chosen, at, source.directory)
         source.put_back()
     return {
         "backup": asdict(chosen),
@@ -385,6 +395,7 @@ def flow(
         "replaces": bool(existing),
         "project": project["name"],
         "moves": project["id"] != saved_flow["folder_id"],
+        "new_project": project.get("new", False),
     }
     if not write:
         return report
@@ -398,6 +409,8 @@ def flow(
         )
         write_atomically(kept, flow_file(existing[0], {})[1], mode=0o600)
         report["kept_aside"] = str(kept)
+    if report["new_project"]:
+        project["id"] = write_project(server, config.database.application, saved_flow)
     saved_flow["folder_id"] = project["id"]
     write_flow(server, config.database.application, saved_flow, columns)
     return report

@@ -156,6 +156,12 @@ class Snapshots:
             self.demand("making the repository of files", "init")
         return True
 
+    def identity(self) -> str:
+        """Return the repository's ID."""
+        return str(
+            json.loads(self.demand("opening the repository", "cat", "config", "--no-lock"))["id"]
+        )
+
     def saved(self) -> list[Backup]:
         """Return the snapshots of the LangFlow that the configuration names."""
         return [backup for backup in self.of_site() if backup.tenant == self.config.tenant]

@@ -179,14 +179,14 @@ class Files:
             found[self._place] = int(done.out.split()[-1])
         return found
 
-    def put_back(self) -> None:
-        """Write the local copy over LangFlow's files.
+    def put_back(self, directory: Path | None = None) -> None:
+        """Write a directory, by default the local copy, over LangFlow's files.
 
         Files missing from the copy stay, because the database may refer to them. A versioned bucket keeps the replaced versions.
         """
         # No dac_override: flows may have put symlinks into the share.
         rights = ("dac_read_search",)
-        self._rclone("copy", rights, "--checksum", str(self.directory), self._place)
+        self._rclone("copy", rights, "--checksum", str(directory or self.directory), self._place)
 
 
 def slug(name: str) -> str:
@@ -262,20 +262,36 @@ def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:
                 f"flow {flow_id} in this backup cannot be parsed ({error}): choose an earlier backup"
             ) from error
         return flow
-    raise BackupError(f"flow {flow_id} is not in this backup")
+    raise BackupError(
+        f"flow {flow_id} is not in this backup. If it was deleted, use `langflow-ha flows restore`, "
+        "or give a time before the deletion in restore_at"
+    )
 
 
 def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the id and name of the project to restore a flow into: its own or, if that is gone, another of its owner."""
-    text = _quoted(flow, "folder_id", "user_id")
+    """Return the project to restore a flow into: its own, or else its owner's of that name. It is `new` if neither exists."""
+    text = _quoted(flow, "folder_id", "user_id", "project")
     found = server.lines(
         "SELECT jsonb_build_object('id', p.id, 'name', p.name) "  # noqa: S608 - quoted
-        f"FROM folder p, jsonb_populate_record(NULL::flow, {text}) f "
-        "WHERE p.id = f.folder_id OR p.user_id = f.user_id ORDER BY p.id = f.folder_id DESC, p.name LIMIT 1;",
+        f"FROM folder p, json_to_record({text}) f (folder_id uuid, user_id uuid, project text) "
+        "WHERE p.user_id = f.user_id AND (p.id = f.folder_id OR p.name = f.project) "
+        "ORDER BY p.id = f.folder_id DESC LIMIT 1;",
         database,
     )
-    place: dict[str, Any] = json.loads(found[0]) if found else {"id": None, "name": "none"}
-    return place
+    if found:
+        return dict(json.loads(found[0]))
+    return {"id": flow["folder_id"], "name": flow["project"], "new": bool(flow["folder_id"])}
+
+
+def write_project(server: Server, database: str, flow: Mapping[str, Any]) -> str:
+    """Create a flow's project again and return its ID, which is a new one if another user has the old one."""
+    (project,) = server.lines(
+        "INSERT INTO folder (id, name, user_id) SELECT coalesce(nullif(f.folder_id, p.id), gen_random_uuid()), f.project, f.user_id "  # noqa: S608 - quoted
+        f"FROM json_to_record({_quoted(flow, 'folder_id', 'user_id', 'project')}) f (folder_id uuid, user_id uuid, project text) "
+        "LEFT JOIN folder p ON p.id = f.folder_id RETURNING id;",
+        database,
+    )
+    return project
 
 
 def _quoted(flow: Mapping[str, Any], *columns: str) -> str:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 import shutil
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -84,27 +84,52 @@ def copy(source: Server, target: Server, tenant: Tenant, work: Path, programs: s
     sizes = (source.lines(f"SELECT pg_database_size('{name}')")[0] for name in tenant.databases)
     disk_space.require(work, COPIES * sum(map(int, sizes)), f"the databases of {tenant.name}")
 
-    def program(name: str, *arguments: str | Path) -> str:
-        done = target.run([f"{programs}/{name}", *map(str, arguments)], user=USER)
-        if done.code:
-            raise BackupError(f"copying the databases of tenant {tenant.name}: {done.reason}")
-        return done.out
-
-    def login(server: Server, name: str) -> list[str]:
-        place = [f"--host={server.socket_directory}", f"--port={server.port}"]
-        return [*place, f"--username={tenant.role}", f"--dbname={name}"]
-
-    dump, entries = work / "tenant.dump", work / "tenant.list"
-    try:
+    def dumps() -> Iterator[Path]:
         for name in tenant.databases:
-            program("pg_dump", "--format=custom", f"--file={dump}", *login(source, name))
-            entries.write_text(
-                EXTENSION_COMMENT.sub("", program("pg_restore", "--list", dump)), "utf-8"
-            )
+            dump(source, tenant, name, work / "tenant.dump", programs, "--format=custom")
+            yield work / "tenant.dump"
+
+    load(target, tenant, dumps(), programs)
+
+
+def _program(server: Server, program: str, *arguments: str | Path) -> str:
+    done = server.run([program, *map(str, arguments)], user=USER)
+    if done.code:
+        raise BackupError(f"copying a database: {done.reason}")
+    return done.out
+
+
+def _login(server: Server, tenant: Tenant, name: str) -> list[str]:
+    place = [f"--host={server.socket_directory}", f"--port={server.port}"]
+    return [*place, f"--username={tenant.role}", f"--dbname={name}"]
+
+
+def dump(
+    source: Server, tenant: Tenant, name: str, into: Path, programs: str, *options: str
+) -> None:
+    """Dump one of the tenant's databases."""
+    _program(
+        source, f"{programs}/pg_dump", *options, f"--file={into}", *_login(source, tenant, name)
+    )
+
+
+def load(
+    target: Server, tenant: Tenant, dumps: Iterable[Path], programs: str, script: str = ""
+) -> list[str]:
+    """Load a dump of each database into a staged one, and return the output of a psql `script` in the first."""
+    pg_restore = f"{programs}/pg_restore"
+    _drop_staged(target, tenant)
+    try:
+        for name, file in zip(tenant.databases, dumps, strict=True):
+            entries = file.with_suffix(".list")
+            listing = _program(target, pg_restore, "--list", file)
+            entries.write_text(EXTENSION_COMMENT.sub("", listing), "utf-8")
             shutil.chown(entries, USER, USER)
             _create(target, name + STAGED, tenant.role, vector=name == tenant.vector_database)
             options = ("--no-owner", "--no-acl", "--exit-on-error", f"--use-list={entries}")
-            program("pg_restore", *options, *login(target, name + STAGED), dump)
+            _program(target, pg_restore, *options, *_login(target, tenant, name + STAGED), file)
+        owner = replace(target, login=tenant.role)
+        output = owner.lines(script, tenant.database + STAGED) if script else []
     except BackupError:
         _drop_staged(target, tenant)
         raise
@@ -112,6 +137,7 @@ def copy(source: Server, target: Server, tenant: Tenant, work: Path, programs: s
         f"COMMENT ON DATABASE \"{name}{STAGED}\" IS '{COMPLETE}';" for name in tenant.databases
     )
     target.lines("".join(marks))
+    return output
 
 
 def _drop_staged(server: Server, tenant: Tenant) -> None:

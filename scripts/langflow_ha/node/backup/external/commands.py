@@ -99,8 +99,7 @@ def _init(dumps: Dumps, arguments: Namespace) -> int:
 
 def _reach(dumps: Dumps, _: Namespace) -> int:
     """Print the repository's ID, which must be the same on all nodes."""
-    text = dumps.snapshots.demand("opening the repository", "cat", "config", "--no-lock")
-    print(json.loads(text)["id"])
+    print(dumps.snapshots.identity())
     return OK
 
 

@@ -1,0 +1,3 @@
+---
+- name: Load production's backup after a confirmation
+  ansible.builtin.import_tasks: load.yml
