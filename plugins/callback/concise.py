@@ -67,18 +67,27 @@ class CallbackModule(Default):  # type: ignore[misc]
         self._waiting.clear()
         if self._verbose:
             return
-        # Only now, so that a play without hosts or selected tasks stays hidden.
-        if (name := self._play.get_name().strip()) != self._shown_play:
-            self._shown_play, self._shown_at = name, time.monotonic()
-            self._display.display(f"PLAY [{name}]")
-        elif time.monotonic() - self._shown_at > SILENCE_S:
+        # A play whose tasks are all skipped stays hidden, or a preview would print "Stop LangFlow".
+        if not task.when:
+            self._show_play()
+        if self._play_is_shown() and time.monotonic() - self._shown_at > SILENCE_S:
             self._print_task_banner(task)
 
+    def _play_is_shown(self) -> bool:
+        return bool(self._play.get_name().strip() == self._shown_play)
+
+    def _show_play(self) -> None:
+        if not (self._verbose or self._play_is_shown()):
+            self._shown_play, self._shown_at = self._play.get_name().strip(), time.monotonic()
+            self._display.display(f"PLAY [{self._shown_play}]")
+
     def _print_task_banner(self, task: Any) -> None:
+        self._show_play()
         self._shown_at = time.monotonic()
         super()._print_task_banner(task)
 
     def _on_ok(self, result: Any, show: Any) -> None:
+        self._show_play()
         self._message = _has_message(result)
         if self._verbose or self._message or result.is_changed():
             show(result)
@@ -97,6 +106,7 @@ class CallbackModule(Default):  # type: ignore[misc]
         self._handle_warnings(result.result)
 
     def v2_runner_retry(self, result: Any) -> None:
+        self._show_play()
         line = f"waiting: [{self.host_label(result)}] {result.task_name}"
         if self._verbose:
             super().v2_runner_retry(result)
@@ -106,6 +116,7 @@ class CallbackModule(Default):  # type: ignore[misc]
             self._display.display(line)
 
     def v2_playbook_on_include(self, included_file: Any) -> None:
+        self._show_play()
         if self._verbose:
             super().v2_playbook_on_include(included_file)
 
