@@ -172,6 +172,12 @@ def _shared_list(bench: Bench) -> list[Target]:
     return sharing.measure(bench)
 
 
+def _lookups(bench: Bench) -> list[Target]:
+    from langflow_ha.dev.bench import lookups
+
+    return lookups.measure(bench)
+
+
 def _documents(measure: Callable[[Any, Options], list[Target]], options: Options) -> Report:
     try:
         from langflow_ha.dev.bench import documents
@@ -310,6 +316,7 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "workbook": partial(_documents, lambda rows, options: rows.workbook(options.bench)),
     "document-growth": partial(_documents, lambda rows, _: rows.growth()),
     "shared-list": partial(_on_rig, _shared_list),
+    "lookups": partial(_on_rig, _lookups),
     "backlog": partial(_on_rig, lambda bench: bench.backlog()),
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""

@@ -25,17 +25,27 @@ INSERT INTO authz_team (id, team_name, adom_name, is_active, created_at, updated
 SELECT gen_random_uuid(), n::text, n::text, true, now(), now() FROM generate_series(0, 99) n;
 INSERT INTO authz_team_member (id, team_id, user_id, source, created_at)
 SELECT gen_random_uuid(), t.id, p.id, 'manual', now() FROM person p JOIN authz_team t ON (t.adom_name::int + p.n) %% 100 < 3;
-INSERT INTO authz_team_member (id, team_id, user_id, source, created_at)
-SELECT gen_random_uuid(), id, %s, 'manual', now() FROM authz_team WHERE adom_name = '0';
 INSERT INTO authz_share (id, resource_type, resource_id, scope, target_id, permission_level, created_at)
 SELECT gen_random_uuid(), 'project', p.project, 'team', t.id, 'write', now()
 FROM person p JOIN authz_team t ON t.adom_name::int = p.n %% 100;
+"""
+JOIN = """
+INSERT INTO authz_team_member (id, team_id, user_id, source, created_at)
+SELECT gen_random_uuid(), id, %s, 'manual', now() FROM authz_team WHERE adom_name = '0'
 """
 COPY = """
 INSERT INTO flow SELECT (jsonb_populate_record(f, jsonb_build_object('id', gen_random_uuid(), 'name', 'copy-' || i))).*
 FROM generate_series(2, %s) i, flow f WHERE f.id = %s
 """
 QUERY = {"get_all": True, "header_flows": True, "remove_example_flows": True}
+
+
+def populate(bench: Bench) -> None:
+    """Add 1,000 users with 10,000 flows, unless an earlier row has."""
+    sql = bench.rig.database.sql
+    if not sql("SELECT 1 FROM authz_team"):
+        sql(POPULATE, bench.echo)
+        sql(f"{shares.activating('true')}; ANALYZE")
 
 
 def _list(user: User, node: Node, count: int) -> float:
@@ -53,8 +63,8 @@ def measure(bench: Bench) -> list[Target]:
     for user, count in ((alone, 10), (member, 10), (owner, 110)):
         flow = user.call("POST", "/api/v1/flows/", json={"name": "first", "data": graph})
         sql(COPY, count, flow["id"])
-    sql(POPULATE, bench.echo, member.id)
-    sql(f"{shares.activating('true')}; ANALYZE")
+    populate(bench)
+    sql(JOIN, member.id)
     found = []
     cases = ("10 own flows", alone, alone, 10), ("10 own and 100 shared flows", member, owner, 110)
     with bench.beside(Kit.current(rig.directory / "unshared", ["shared_flows"]), 1) as plain:
