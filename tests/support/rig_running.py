@@ -3,8 +3,6 @@
 import json
 import uuid
 
-from langflow_ha.dev.rig.flows import EMBEDDINGS, MODEL
-
 
 def unique(prefix):
     return f"{prefix}_{uuid.uuid4().hex[:8]}"
@@ -61,19 +59,6 @@ def two_steps(rig, first, second):
     request = canvas.request(second, canvas.request(first, canvas.add("Webhook")))
     canvas.add("ChatOutput", input_value=request)
     return canvas
-
-
-def starter(user, name, **values):
-    """Save a starter flow with the scripted model selected, and `values` in every field of that name."""
-    examples = user.call("GET", "/api/v1/flows/basic_examples/")
-    (data,) = (example["data"] for example in examples if example["name"] == name)
-    for node in data["nodes"]:
-        for key, field in node["data"]["node"].get("template", {}).items():
-            if key in values:
-                field["value"] = values[key]
-            elif isinstance(field, dict) and field.get("type") == "model":
-                field["value"] = EMBEDDINGS if field.get("model_type") == "embedding" else MODEL
-    return user.call("POST", "/api/v1/flows/", json={"name": unique(name), "data": data})["id"]
 
 
 def prompts(model):

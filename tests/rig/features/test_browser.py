@@ -10,7 +10,6 @@ from langflow_ha.dev.rig.backends import PASSWORD
 from tests.support import rig_browser, rig_knowledge
 from tests.support.rig_browser import HOST
 from tests.support.rig_flows import asking, echo
-from tests.support.rig_running import starter
 from tests.support.rig_sharing import EDIT, operator, project_of, share
 
 INTRANET, STRANGER = "intranet.example.test", "other.example.test"
@@ -169,7 +168,7 @@ def test_a_colleague_opens_edits_and_runs_a_shared_project(site, rig, window, mo
     owner, colleague = site.add_user(), site.add_user()
     base, project = rig_knowledge.create(owner), project_of(owner)
     assert rig_knowledge.ingested(rig, rig_knowledge.upload(owner, base))
-    flow = starter(owner, "Knowledge Retrieval", knowledge_base=base)
+    flow = owner.starter("Knowledge Retrieval", knowledge_base=base)
     owner.call("PATCH", f"/api/v1/flows/{flow}", json={"folder_id": project})
     window.log_in(colleague.name, PASSWORD)
     assert not projects.shows(window, project, flow)

@@ -4,7 +4,7 @@ import pytest
 from langflow_ha.controller.models.script import CHAT_MODEL, EMBEDDING_MODEL
 from langflow_ha.controller.models.server import OPENAI_COMPATIBLE, VARIABLES
 
-from tests.support.rig_flows import asking
+from tests.support.rig_flows import asking, said
 
 MODELS = "/api/v1/models"
 
@@ -102,3 +102,22 @@ def test_a_default_model_is_one_users_choice(site, bob, n1, n2):
     assert [u.call("GET", path, via=n2)["default_model"] for u in (user, bob)] == [choice, None]
     user.call("DELETE", path, via=n1)
     assert user.call("GET", path, via=n2)["default_model"] is None
+
+
+def test_a_components_class_and_globals_are_new_in_each_run_and_an_edit_counts_at_once(
+    site, rig, admin
+):
+    def counting(step):
+        canvas = rig.canvas()
+        count = f"seen = globals().setdefault('seen', []); seen.append(1); type(self).n = getattr(self, 'n', 0) + {step}"
+        own = canvas.own_code(
+            f"{count}; text = f'{{len(seen)}} {{self.n}}'", canvas.add("ChatInput")
+        )
+        canvas.add("ChatOutput", input_value=own)
+        return canvas
+
+    flow = admin.save(counting(1))
+    for step in (1, 7):
+        admin.call("PATCH", f"/api/v1/flows/{flow}", json={"data": counting(step).data})
+        for node in site.nodes * 2:
+            assert f"1 {step}" in said(admin.run(flow, via=node))

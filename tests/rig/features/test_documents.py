@@ -19,7 +19,7 @@ from langflow_ha.dev.rig.flows import MODEL
 from langflow_ha.dev.rig.processes import wait_for
 
 from tests.support.rig_knowledge import BASES, BY_LINE, chunks, create, ingested, last_run, upload
-from tests.support.rig_running import ask, build, last_message, prompts, starter, text_of
+from tests.support.rig_running import ask, build, last_message, prompts, text_of
 
 pytestmark = pytest.mark.patch(name="document_reader")
 ROW = [Shown(0.9, "0%"), Shown(1.5625, "[h]:mm"), "01067", "NA"]
@@ -168,7 +168,7 @@ def test_a_file_that_unpacks_too_far_is_refused_and_a_chat_beside_it_ends(
     rig, alice, bob, model, n1
 ):
     bomb = {"bomb.docx": word("Hello", padding=257)}
-    flow, chat = reading(rig, alice, store(alice, bomb)), starter(bob, "Basic Prompting")
+    flow, chat = reading(rig, alice, store(alice, bomb)), bob.starter("Basic Prompting")
     model.requests.clear()
     model.close()
     with ThreadPoolExecutor() as pool:

@@ -212,3 +212,20 @@ def test_no_saved_version_is_deleted(rig, alice):
     saved = {alice.call("POST", versions, json={})["id"] for _ in range(55)}
     listed = alice.call("GET", versions, params={"limit": 100})["entries"]
     assert {version["id"] for version in listed} == saved
+
+
+def test_short_lists_keep_every_graph_and_a_saved_components_own(site, rig):
+    user = site.add_user()
+    flows = [user.save(echo(rig)) for _ in range(3)]
+    component, unmarked = user.save(echo(rig), is_component=True), user.save(echo(rig))
+    rig.database.sql("UPDATE flow SET is_component = NULL WHERE id = %s", unmarked)
+    before = user.call("GET", f"{FLOWS}/{flows[0]}")
+    for node in site.nodes:
+        headers = user.call("GET", f"{FLOWS}/?header_flows=true", via=node)
+        graphs = {header["id"]: header["data"] for header in headers}
+        assert graphs == dict.fromkeys([*flows, unmarked]) | {component: before["data"]}
+    project = f"/api/v1/projects/{before['folder_id']}"
+    page = user.call("GET", project, params={"page": 2, "size": 3})["flows"]
+    assert (page["total"], [flow["data"] for flow in page["items"]]) == (5, [before["data"]] * 2)
+    assert [flow["data"] for flow in user.call("GET", project)["flows"]] == [before["data"]] * 5
+    assert user.call("GET", f"{FLOWS}/{flows[0]}") == before

@@ -15,7 +15,7 @@ from tests.support.rig_knowledge import (
     last_run,
     upload,
 )
-from tests.support.rig_running import ask, prompts, starter, unique
+from tests.support.rig_running import ask, prompts, unique
 
 STORAGE = "/api/v1/knowledge-base-storage"
 
@@ -45,7 +45,7 @@ def test_an_upload_is_stored_and_listed(rig, alice, handbook):
 
 
 def test_document_qa_sends_the_upload_to_the_model(rig, alice, model, handbook):
-    flow = starter(alice, "Document Q&A", knowledge_base=handbook)
+    flow = alice.starter("Document Q&A", knowledge_base=handbook)
     for _ in rig.nodes:
         model.requests.clear()
         assert ask(alice, flow, "Where is the key?", session_id=unique("chat"))
@@ -57,7 +57,7 @@ def test_a_search_finds_the_closest_of_several_documents(rig, alice, model):
     base = create(alice)
     files = [("files", (f"{number}.txt", line.encode())) for number, line in enumerate(LINES)]
     assert ingested(rig, upload(alice, base, files))
-    flow = starter(alice, "Knowledge Retrieval", knowledge_base=base, top_k=1)
+    flow = alice.starter("Knowledge Retrieval", knowledge_base=base, top_k=1)
     for question, line in (("spare key", LINES[1]), ("free parking", LINES[2])):
         answer = ask(alice, flow, question)
         assert [each for each in LINES if each in answer] == [line]
@@ -81,7 +81,7 @@ def test_another_user_neither_sees_nor_changes_a_knowledge_base(alice, bob, hand
     assert bob.send("POST", f"{path}/cancel").status_code == 404
     assert bob.send("DELETE", path).status_code == 404
     assert bob.send("DELETE", BASES, json={"kb_names": [handbook]}).status_code == 404
-    answer = bob.run(starter(bob, "Knowledge Retrieval", knowledge_base=handbook), "spare key")
+    answer = bob.run(bob.starter("Knowledge Retrieval", knowledge_base=handbook), "spare key")
     assert (answer.is_success, LINES[1] in answer.text) == (False, False)
     assert len(chunks(alice, handbook)) == 1
 

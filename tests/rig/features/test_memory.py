@@ -7,7 +7,7 @@ from langflow_ha.dev.rig.flows import EMBEDDINGS
 from langflow_ha.dev.rig.processes import wait_for
 
 from tests.support.rig_flows import echo
-from tests.support.rig_running import ask, build, last_message, prompts, starter, unique
+from tests.support.rig_running import ask, build, last_message, prompts, unique
 
 MEMORIES = "/api/v1/memories"
 FACT = "My dog is called Pixel."
@@ -35,7 +35,7 @@ def ingestions(rig, flow):
 
 def test_memory_chatbot_finds_what_was_said_in_another_chat(rig, alice, model):
     name = unique("memory")
-    flow = starter(alice, "Memory Chatbot", memory_base=name, filter_by_session=False)
+    flow = alice.starter("Memory Chatbot", memory_base=name, filter_by_session=False)
     memory = create(alice, flow, name=name, threshold=1)
     build(alice, flow, FACT, session=unique("chat"))
     assert ingestions(rig, flow) == ["completed"]

@@ -6,7 +6,7 @@ from langflow_ha.dev.rig.flows import MODEL
 from tests.support import rig_knowledge
 from tests.support.rig_flows import asking, echo, gated, said, saying, with_variable
 from tests.support.rig_knowledge import LINES
-from tests.support.rig_running import ask, build, history, last_message, prompts, starter, unique
+from tests.support.rig_running import ask, build, history, last_message, prompts, unique
 from tests.support.rig_sharing import (
     EDIT,
     RUN,
@@ -47,7 +47,7 @@ def add_variable(user, name):
 def test_a_colleague_asks_the_owners_knowledge_base_in_a_chat_of_his_own(rig, alice, bob, model):
     base = rig_knowledge.create(alice)
     assert rig_knowledge.ingested(rig, rig_knowledge.upload(alice, base))
-    flow = starter(alice, "Document Q&A", knowledge_base=base)
+    flow = alice.starter("Document Q&A", knowledge_base=base)
     share(alice, flow, bob, RUN, "flow")
     ask(alice, flow, "Her question")
     model.requests.clear()
@@ -61,7 +61,7 @@ def test_a_colleague_asks_the_owners_knowledge_base_in_a_chat_of_his_own(rig, al
 def test_an_editor_cannot_add_a_knowledge_base_of_the_owners(rig, alice, bob, model):
     lent, private = (rig_knowledge.create(alice) for _ in range(2))
     assert rig_knowledge.ingested(rig, rig_knowledge.upload(alice, lent))
-    flow = starter(alice, "Knowledge Retrieval", knowledge_base=lent)
+    flow = alice.starter("Knowledge Retrieval", knowledge_base=lent)
     share(alice, flow, bob, EDIT, "flow")
     path = f"/api/v1/flows/{flow}"
     graph = bob.call("GET", path)["data"]

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from tests.support.rig_running import ask, build, last_message, prompts, starter, unique
+from tests.support.rig_running import ask, build, last_message, prompts, unique
 
 
 def test_basic_prompting_sends_its_prompt_and_the_question(alice, model):
-    flow = starter(alice, "Basic Prompting")
+    flow = alice.starter("Basic Prompting")
     assert last_message(build(alice, flow, "Hi")) == "You said: Hi"
     (request,) = model.requests
     system, question = (message["content"] for message in request["messages"])
@@ -18,7 +18,7 @@ def test_basic_prompting_sends_its_prompt_and_the_question(alice, model):
 def test_simple_agent_calls_its_tool_and_gives_the_result_to_the_model(alice, model, gate):
     gate.open().answer = lambda *_: ("text/html", "<p>The ferry leaves at nine.</p>")
     question = f"call fetch_content with {json.dumps({'urls': [gate.url]})}"
-    answer = ask(alice, starter(alice, "Simple Agent"), question)
+    answer = ask(alice, alice.starter("Simple Agent"), question)
     assert answer.startswith("The tool returned")
     assert "The ferry leaves at nine." in prompts(model)[-1]
 
@@ -28,14 +28,14 @@ def test_the_model_gets_every_row_and_column_of_a_tools_table(alice, model, gate
     gate.open().answer = lambda path, _: ("text/html", f"<p>Page {path}.</p>")
     pages = range(61)
     request = {"urls": [f"{gate.url}/{page}" for page in pages]}
-    ask(alice, starter(alice, "Simple Agent"), f"call fetch_content with {json.dumps(request)}")
+    ask(alice, alice.starter("Simple Agent"), f"call fetch_content with {json.dumps(request)}")
     table = model.requests[-1]["messages"][-1]["content"]
     assert [page for page in pages if f"Page {page}." not in table] == []
     assert [url for url in request["urls"] if url not in table] == []
 
 
 def test_an_agent_remembers_a_chat_across_nodes_and_keeps_chats_apart(alice, model):
-    flow, chat = starter(alice, "Simple Agent"), unique("chat")
+    flow, chat = alice.starter("Simple Agent"), unique("chat")
     ask(alice, flow, "My boat is green.", session_id=chat)
     assert "My boat is green." in ask(alice, flow, "Which boat?", session_id=chat)
     assert ask(alice, flow, "Which boat?", session_id=unique("chat")) == "You said: Which boat?"

@@ -9,7 +9,7 @@ from typing import Any, Protocol
 
 import httpx
 
-from langflow_ha.dev.rig.flows import Canvas, Json
+from langflow_ha.dev.rig.flows import EMBEDDINGS, MODEL, Canvas, Json
 from langflow_ha.dev.rig.processes import wait_for
 
 UNFINISHED = ("queued", "in_progress")
@@ -59,6 +59,19 @@ class User:
 
     def save(self, canvas: Canvas, **fields: Any) -> str:
         flow = {"name": uuid.uuid4().hex, "data": canvas.data, **fields}
+        return str(self.call("POST", "/api/v1/flows/", json=flow)["id"])
+
+    def starter(self, name: str, **values: object) -> str:
+        """Save a starter flow with the scripted model selected, and `values` in every field of that name."""
+        examples = self.call("GET", "/api/v1/flows/basic_examples/")
+        (data,) = (example["data"] for example in examples if example["name"] == name)
+        for node in data["nodes"]:
+            for key, field in node["data"]["node"].get("template", {}).items():
+                if key in values:
+                    field["value"] = values[key]
+                elif isinstance(field, dict) and field.get("type") == "model":
+                    field["value"] = EMBEDDINGS if field.get("model_type") == "embedding" else MODEL
+        flow = {"name": f"{name}_{uuid.uuid4().hex[:8]}", "data": data}
         return str(self.call("POST", "/api/v1/flows/", json=flow)["id"])
 
     def run(self, flow: str, text: str = "hello", **more: Any) -> httpx.Response:

@@ -64,6 +64,10 @@ ORDER = {
     # Other rows with the same storage key get their own copies first.
     "langflow.api.v2.files:delete_file": ("distinct_uploads", "deleted_files"),
     "langflow.api.v2.files:delete_files_batch": ("distinct_uploads", "deleted_files"),
+    # The check of a share is no part of the list.
+    "langflow.api.v1.projects:read_project": ("shared_flows", "light_lists"),
+    # The kept tree is that of the guarded source.
+    "lfx.custom.validate:create_class": ("plain_templates", "compiled_components"),
     # The user is named before a shared flow's components get a virtual one.
     "lfx.interface.initialize.loading:get_instance_results": ("named_users", "shared_flows"),
     # site_keys sends a copy of the headers.

@@ -12,13 +12,27 @@ from langflow_ha.inside.core.wrapping import Call
 from langflow_ha.inside.storage.services import settings
 
 
+def beginning(value: Any, room: int) -> tuple[Any, int]:
+    """Return the part of a value that YAML writes first, and the room that is left. It fills `room` characters or is whole."""
+    if isinstance(value, str):
+        return value if len(value) <= room else f"{value[:room]}...", room - len(value) - 1
+    if type(value) not in (dict, list):
+        return value, room - 1
+    kept = {}
+    for key in sorted(value, key=str) if isinstance(value, dict) else range(len(value)):
+        if room < 0:
+            break
+        kept[key], room = beginning(value[key], room - 1)
+    return kept if isinstance(value, dict) else list(kept.values()), room
+
+
 def describe(call: Call, self: Any) -> Any:
-    """LangFlow writes a chat's message as YAML, which takes seconds for each MB."""
-    whole, limit = self.artifacts, settings().max_text_length
-    message = whole.get("message") if isinstance(whole, dict) else None
-    if not (isinstance(message, str) and len(message) > limit):
-        return call()
-    self.artifacts = whole | {"message": f"{message[:limit]}..."}
+    """LangFlow writes a chat's message or a webhook's records as YAML, which takes seconds for each MB."""
+    whole, room = self.artifacts, settings().max_text_length
+    if isinstance(whole, dict):
+        self.artifacts = beginning(whole, room)[0]
+    elif isinstance(data := getattr(whole, "data", None), list):
+        self.artifacts = beginning(data, room)[0]
     try:
         return call()
     finally:
