@@ -17,7 +17,6 @@ from typing import TypeVar
 import httpx
 
 from langflow_ha.dev.bench.targets import Target
-from langflow_ha.dev.rig.flows import MODEL
 from langflow_ha.dev.rig.kit import Kit
 from langflow_ha.dev.rig.node import Node
 from langflow_ha.dev.rig.processes import wait_for
@@ -87,28 +86,6 @@ class Bench:
             yield node.ready()
         finally:
             node.remove()
-
-    def against_stock(self) -> list[Target]:
-        """Alternate between the nodes, so that the machine's load affects both alike."""
-        canvas = self.rig.canvas()
-        agent = canvas.add("Agent", input_value=canvas.add("ChatInput"), model=MODEL)
-        canvas.add("ChatOutput", input_value=agent)
-        found = []
-        flows = ("two components", self.echo, 15), ("an agent", self.user.save(canvas), 3)
-        with self.beside(Kit.stock(self.rig.directory / "stock"), 1) as stock:
-            for name, flow, runs in flows:
-                costs: dict[Node, list[float]] = {self.node: [], stock: []}
-                for node in (self.node, stock, stock, self.node) * 3:
-                    before = cpu_seconds(node)
-                    for _ in range(runs):
-                        self._run(flow, node)
-                    costs[node].append((cpu_seconds(node) - before) / runs)
-                # The first round imports the components.
-                ours, theirs = (median(each[1:]) for each in costs.values())
-                target = f"a run of {name} takes no more CPU time than on stock LangFlow"
-                baseline = f"stock LangFlow: {theirs * 1000:.0f} ms"
-                found.append(Target(target, f"{ours * 1000:.0f} ms", ours <= theirs, baseline))
-        return found
 
     def _rate(self, node: Node, seconds: float) -> float:
         end = time.monotonic() + seconds

@@ -79,6 +79,13 @@ class Options:
 
         return Bench(self.cleanup.enter_context(running()))
 
+    @cached_property
+    def sides(self) -> tuple[Any, Any]:
+        """The kit's rig and stock LangFlow's, likewise."""
+        from langflow_ha.dev.bench import everyday
+
+        return self.cleanup.enter_context(everyday.sides())
+
 
 @dataclass(frozen=True, slots=True)
 class Report:
@@ -162,6 +169,15 @@ def _gateway(_options: Options) -> Report:
 def _on_rig(measure: Callable[[Bench], list[Target]], options: Options) -> Report:
     try:
         return Report(measure(options.bench))
+    except (ImportError, OSError, RuntimeError) as error:
+        raise NotMeasuredError(str(error)) from error
+
+
+def _everyday(measure: str, options: Options) -> Report:
+    try:
+        from langflow_ha.dev.bench import everyday
+
+        return Report(getattr(everyday, measure)(*options.sides))
     except (ImportError, OSError, RuntimeError) as error:
         raise NotMeasuredError(str(error)) from error
 
@@ -308,7 +324,9 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "external-balancer": _external_balancer,
     "runs-power": _queued,
     "careless-flow": _careless_flow,
-    "stock": partial(_on_rig, lambda bench: bench.against_stock()),
+    "stock": partial(_everyday, "starters"),
+    "long-list": partial(_everyday, "lists"),
+    "webhook-records": partial(_everyday, "webhooks"),
     "workers": partial(_on_rig, lambda bench: bench.two_workers()),
     "killed-worker": partial(_on_rig, lambda bench: bench.killed_worker()),
     "large-webhook": partial(_on_rig, lambda bench: bench.large_webhook()),
