@@ -33,9 +33,9 @@ INSERT INTO span (id, trace_id, name, span_type, span_kind, status, start_time, 
 SELECT gen_random_uuid(), r.id, 'API Request', s.span_type, s.span_kind, 'error', at, 50, s.inputs, 'Invalid URL'
 FROM r, (TABLE span LIMIT 1) s WHERE failed;
 INSERT INTO langflow_ha_usage SELECT current_date - d, user_id, id, 'model-' || n % 5, 1, 3, 900, 100 FROM f, generate_series(0, 29) d;
-INSERT INTO audit_events SELECT (json_populate_record(a, json_build_object('id', gen_random_uuid(), 'resource_id', f.id,
+INSERT INTO audit_events SELECT (json_populate_record(a.e, json_build_object('id', gen_random_uuid(), 'resource_id', f.id,
   'resource_name', f.name, 'user_id', f.user_id, 'timestamp', now() - i * interval '70 h'))).*
-FROM f, generate_series(1, 10) i, (SELECT * FROM audit_events WHERE resource_type = 'flow' LIMIT 1) a;
+FROM f, generate_series(1, 10) i, (SELECT e FROM audit_events e WHERE resource_type = 'flow' LIMIT 1) a;
 INSERT INTO apikey (id, name, api_key, api_key_hash, user_id, is_active, total_uses)
 SELECT gen_random_uuid(), 'key', id, id, user_id, true, 0 FROM f WHERE n % 5 = 0;
 INSERT INTO file (id, user_id, name, path, size, created_at, updated_at) SELECT id, user_id, name, name, n, now(), now() FROM f;
