@@ -53,9 +53,10 @@ def _is_future(statement: ast.stmt) -> bool:
 
 def compile_once(source: Any, *arguments: Any, **options: Any) -> Any:
     """Do as `compile`. LangFlow compiles one statement at a time, after the source's `__future__` imports."""
-    *before, last = source.body if isinstance(source, ast.Module) and source.body else [None]
+    body = source.body if isinstance(source, ast.Module) else []
+    before = body[:-1]
     usual = arguments == ("<string>", "exec") and not options and all(map(_is_future, before))
-    known = _code.get(last, {}) if last and usual else {}
+    known = _code.get(body[-1], {}) if body and usual else {}
     if len(before) not in known:
         known[len(before)] = compile(source, *arguments, **options)
     return known[len(before)]
