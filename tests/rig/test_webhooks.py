@@ -155,3 +155,20 @@ def test_a_lost_run_keeps_its_body_until_it_is_dismissed_or_its_flow_deleted(
     wait_for(lambda: not bodies(rig, deleted), "the deletion of the body", 40)
     rig.runs("retry", jobs[retried])
     assert (rig.outcomes(retried), gate.requests[3:]) == (["completed"], [{"flow": retried}])
+
+
+@pytest.mark.patch(name="whole_records")
+def test_many_records_reach_the_chat_whole_and_the_trace_in_part(rig, alice):
+    canvas = rig.canvas()
+    canvas.add("ChatOutput", input_value=canvas.add("Webhook"))
+    flow, sent = alice.save(canvas), {"staff": [{"id": n, "_salary": n} for n in range(3000)]}
+    alice.webhook(flow, json=sent).raise_for_status()
+    assert rig.outcomes(flow) == ["completed"]
+    [(text,)] = rig.database.sql("SELECT text FROM message WHERE flow_id = %s", flow)
+    assert json.loads(text.removeprefix("```json").removesuffix("```")) == sent
+    spans = (
+        "SELECT s.outputs::text FROM span s JOIN trace t ON t.id = s.trace_id"
+        " WHERE t.flow_id = %s AND s.name = 'Webhook'"
+    )
+    [(traced,)] = wait_for(lambda: rig.database.sql(spans, flow), "the trace")
+    assert '"id": 998' in traced and "[truncated 2001 items]" in traced

@@ -39,28 +39,57 @@ def describe(call: Call, self: Any) -> Any:
         self.artifacts = whole
 
 
-def _is_table(value: object) -> bool:
-    return isinstance(value, import_module("pandas").DataFrame)
+def _is_data(value: object) -> bool:
+    return type(value) is import_module("lfx.schema.data").Data
 
 
-def _first_rows(table: Any) -> Any:
-    """With one row too many, the editor still says that there are more."""
-    limit = settings().max_items_length + 1
-    return table.head(limit) if len(table) > limit else table
+def _first_rows(value: Any, depth: int = 6) -> Any:
+    """Return a copy with the start of each table and list. The depth also ends a circular value."""
+    limit = settings().max_items_length
+    if isinstance(value, import_module("pandas").DataFrame) and len(value) > limit + 1:
+        # With one row too many, the editor still says that there are more.
+        return value.head(limit + 1)
+    if type(value) is list and len(value) > limit:
+        return [*value[: limit - 1], f"... [truncated {len(value) - limit + 1} items]"]
+    if type(value) is dict and depth:
+        return {name: _first_rows(part, depth - 1) for name, part in value.items()}
+    if _is_data(value):
+        return value.model_copy(update={"data": _first_rows(value.data, depth)})
+    return value
+
+
+def _passes_on(component: Any) -> bool:
+    """The last component's copy is a run's answer, and stays whole."""
+    return bool((vertex := component.get_vertex()) and vertex.outgoing_edges)
 
 
 def show(call: Call, self: Any) -> Any:
-    """The last component's copy is a run's answer, and stays whole."""
-    shown = call()
-    passed_on = _is_table(shown) and (vertex := self.get_vertex()) and vertex.outgoing_edges
-    return _first_rows(shown) if passed_on else shown
+    return _first_rows(call()) if _passes_on(self) else call()
+
+
+def build_artifact(call: Call, self: Any, result: Any) -> Any:
+    """LangFlow writes the status, or else the result, as indented text."""
+    if not _is_data(result) or not _passes_on(self):
+        return call()
+    self.status = _first_rows(self.status)
+    return call(result=_first_rows(result))
 
 
 def trace(call: Call, obj: Any) -> Any:
-    """A trace has each table twice, as an output and as an input."""
-    if not isinstance(obj, dict):
-        return call()
-    return call(obj={name: _first_rows(v) if _is_table(v) else v for name, v in obj.items()})
+    """A trace has each value twice, as an output and as an input."""
+    return call(obj=_first_rows(obj))
+
+
+async def log_transaction(call: Call, outputs: Any) -> Any:
+    return await call(outputs=_first_rows(outputs))
+
+
+async def log_build(call: Call, data: Any) -> Any:
+    """The record of a failure is a dictionary."""
+    if not hasattr(data, "model_copy"):
+        return await call()
+    parts = {name: _first_rows(getattr(data, name)) for name in ("results", "outputs", "artifacts")}
+    return await call(data=data.model_copy(update=parts))
 
 
 _patch = partial(
@@ -75,11 +104,13 @@ PATCHES = [
     ),
     _patch(
         target="lfx.custom.custom_component.component",
-        wraps={"Component.extract_data": show},
+        wraps={"Component.extract_data": show, "Component._build_artifact": build_artifact},
         needs=(
             "lfx.custom.custom_component.custom_component:CustomComponent.get_vertex",
             "lfx.graph.vertex.base:Vertex.outgoing_edges",
         ),
     ),
     _patch(target="langflow.services.tracing.native", wraps={"serialize": trace}),
+    _patch(target="lfx.graph.vertex.base", wraps={"log_transaction": log_transaction}),
+    _patch(target="lfx.graph.graph.base", wraps={"log_vertex_build": log_build}),
 ]
