@@ -64,6 +64,7 @@ def _passes_on(component: Any) -> bool:
 
 
 def show(call: Call, self: Any) -> Any:
+    """The editor shows this copy."""
     return _first_rows(call()) if _passes_on(self) else call()
 
 
@@ -81,6 +82,7 @@ def trace(call: Call, obj: Any) -> Any:
 
 
 async def log_transaction(call: Call, outputs: Any) -> Any:
+    """LangFlow masks secrets in all rows before it cuts them."""
     return await call(outputs=_first_rows(outputs))
 
 
