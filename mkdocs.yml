@@ -88,6 +88,7 @@ nav:
       - Overview: playbooks/index.md
       - preflight.yml: playbooks/preflight.md
       - site.yml: playbooks/site.md
+      - settings.yml: playbooks/settings.md
       - bundle.yml: playbooks/bundle.md
       - packages.yml: playbooks/packages.md
       - verify.yml: playbooks/verify.md

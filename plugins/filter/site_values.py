@@ -25,6 +25,7 @@ from langflow_ha.controller.filters import (
 from langflow_ha.controller.secrets.token_key import token_public_key
 from langflow_ha.controller.site.secret_forms import kit_password
 from langflow_ha.controller.users import payload
+from langflow_ha.inside.config.sealed import seal
 from langflow_ha.node.lib.members import url_host
 
 
@@ -57,6 +58,7 @@ class FilterModule:
             "nodes_with_groups": members.nodes_with_groups,
             "pgbouncer_pools": pgbouncer.pools,
             "resolve_tenants": tenants.resolve_all,
+            "seal": seal,
             "tenant_buckets": tenants.buckets,
             "tenant_databases": tenants.databases,
             "tenant_provided": tenants.provided,

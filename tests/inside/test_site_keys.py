@@ -1,6 +1,5 @@
 """Real httpx sends the site's key only to the key's own URL. The rig tests the same through flows."""
 
-import json
 from contextlib import nullcontext
 from types import SimpleNamespace
 
@@ -20,7 +19,7 @@ def client_for(monkeypatch):
     def patched(url, **more):
         entry = {"name": "CRM", "value": "real\n", "url": url, **more}
         model = {"provider": "vLLM", "url": url, "api_key": "real"}
-        site = parse(json.dumps({"shared_variables": [entry], "models": [model]}))
+        site = parse({"shared_variables": [entry], "models": [model]})
         monkeypatch.setattr(site_keys, "provided", lambda: site)
         names = ("Client", "AsyncClient")
         module = SimpleNamespace(**{n: type(n, (getattr(httpx, n),), {}) for n in names})

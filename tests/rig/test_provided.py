@@ -196,6 +196,27 @@ def test_a_flow_reads_a_shared_variable(special, run):
     assert answer(run(special.user, showing(special.rig, "GREETING"))) == site.GREETING
 
 
+def test_a_changed_key_model_and_variable_count_at_once(special, own_server):
+    rig, user, node = special.rig, special.user, special.node
+    workers = node.workers()
+    model = {"provider": "OpenAI Compatible", "url": f"{own_server.url}/v1", "api_key": "hidden-2"}
+    try:
+        node.provide(
+            langflow_models=[model],
+            langflow_shared_variables=[{"name": "GREETING", "value": "Welcome back"}],
+        )
+        assert answer(as_user(user, asking(rig))) == "You said: hello"
+        assert (sent(own_server), sent(special.offer.model)) == ({"Bearer hidden-2"}, set())
+        assert answer(as_user(user, showing(rig, "GREETING"))) == "Welcome back"
+        key = {"Authorization": "Bearer site-key:CRM_KEY"}
+        as_user(user, requesting(rig, special.offer.crm.url, key))
+        assert site.CRM_KEY not in str(special.offer.crm.headers)
+    finally:
+        node.provide()
+    assert answer(as_user(user, showing(rig, "GREETING"))) == site.GREETING
+    assert set(workers) <= set(node.workers())
+
+
 def test_users_see_shared_variables_without_keys_and_can_only_override_them(special):
     user = special.rig.add_user()
     listed = {each["name"]: each for each in user.call("GET", "/api/v1/variables/")}

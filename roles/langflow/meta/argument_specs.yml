@@ -651,6 +651,9 @@ argument_specs:
         type: str
         required: true
         description: The new superuser password.
+  provide:
+    short_description: Give a deployed LangFlow changed models and shared variables, without a restart
+    options: {}
   retire:
     short_description: Delete the settings saved with other releases, because their secrets are no longer valid
     options: {}

@@ -53,6 +53,9 @@
     state: absent
   loop: [langflow_health_checks.py, langflow_requests.py, langflow_patches.zip]
 
+- name: Provide the site's models and shared variables
+  ansible.builtin.import_tasks: write_provided.yml
+
 - name: Write the LangFlow environment file
   service_file:
     src: langflow.env.j2

@@ -35,6 +35,9 @@
     name: node_code
     rolespec_validate: false
 
+- name: Provide the tenant's models and shared variables
+  ansible.builtin.import_tasks: write_provided.yml
+
 - name: Write the environment file of the tenant {{ langflow_instance }}
   service_file:
     src: langflow.env.j2

@@ -23,6 +23,8 @@ __langflow_lib: /usr/local/lib/langflow-ha
 __langflow_home: "{{ '/var/lib/langflow-tenants/' ~ langflow_instance if langflow_instance else '/var/lib/langflow' }}"
 __langflow_user: "{{ 'tenant-' ~ langflow_instance if langflow_instance else 'langflow' }}"
 __langflow_env_file: "/etc/langflow/{{ 'tenants/' ~ langflow_instance if langflow_instance else 'langflow' }}.env"
+__langflow_provided_file: "{{ __langflow_env_file | splitext | first }}.provided"
+__langflow_key_in_use: "{{ langflow_extra_environment.LANGFLOW_SECRET_KEY | default(langflow_secret_key) }}"
 __langflow_turn_file: /etc/langflow/out-of-traffic
 __langflow_name_servers: "{{ (ansible_facts['dns'] | default({})).nameservers | default([]) }}"
 __langflow_denied: "{{ langflow_denied_addresses | as_list | reject('in', __langflow_name_servers) | list }}"
@@ -262,8 +264,7 @@ __langflow_environment_tokens:
 
 # For the patches site_variables, site_keys, site_ports and site_mcp_servers.
 __langflow_provided:
-  models: "{{ langflow_models }}"
-  shared_variables: "{{ langflow_shared_variables }}"
+  file: "{{ __langflow_provided_file }}"
   mcp_servers: "{{ langflow_mcp_servers }}"
 
 __langflow_environment: >-
@@ -278,7 +279,7 @@ __langflow_environment: >-
      | combine(__langflow_environment_proxy if __langflow_proxy else {})
      | combine({'LANGFLOW_BACKGROUND_JOB_TIMEOUT': langflow_background_timeout_seconds} if langflow_background_timeout_seconds | int else {})
      | combine({'LANGFLOW_HA_V1_TIMEOUT': langflow_v1_timeout_seconds | int} if langflow_v1_timeout_seconds | int else {})
-     | combine({'LANGFLOW_HA_PROVIDED': __langflow_provided | to_json} if __langflow_provided.values() | flatten else {})
+     | combine({'LANGFLOW_HA_PROVIDED': __langflow_provided | to_json})
      | combine(langflow_sso_environment)
      | combine(langflow_extra_environment) }}
 

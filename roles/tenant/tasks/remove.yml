@@ -41,4 +41,5 @@
     - /etc/systemd/system/langflow@{{ __tenant_leaving }}.service.d
     - /etc/langflow/drained@{{ __tenant_leaving }}
     - /etc/langflow/tenants/{{ __tenant_leaving }}.env
+    - /etc/langflow/tenants/{{ __tenant_leaving }}.provided
   diff: false

@@ -1,10 +1,15 @@
 """What the inventory provides reaches its own LangFlow only, and stays out of loops and support bundles."""
 
+import json
+
+import pytest
 from ansible.parsing.dataloader import DataLoader
+from cryptography.exceptions import InvalidTag
 from langflow_ha import ROOT
 from langflow_ha.controller.support_bundle.mask import Mask, secrets_in
 from langflow_ha.dev.rig.kit import environment, rendered
 from langflow_ha.inside.config.provided import SETTING, parse
+from langflow_ha.inside.config.sealed import unseal
 
 from tests.specs.test_wiring import hosts_of
 
@@ -20,13 +25,28 @@ ACME = {"name": "acme", "number": 1, "host": "acme.example.org"}
 ACME |= {"models": [{"provider": "OpenAI", "api_key": "hid-5"}]}
 
 
+def passed(**settings):
+    """Return the lists that LangFlow gets, from its environment and its file."""
+    found = environment(**settings)
+    text = unseal(rendered("provided.j2", **settings), found["LANGFLOW_SECRET_KEY"])
+    return json.loads(found[SETTING]) | json.loads(text)
+
+
+def test_models_and_variables_change_only_a_file_that_needs_the_secret_key():
+    lists = {name: SITE[name] for name in ("langflow_models", "langflow_shared_variables")}
+    assert environment(**lists) == environment()
+    content = rendered("provided.j2", **lists)
+    assert content == rendered("provided.j2", **lists) != rendered("provided.j2")
+    with pytest.raises(InvalidTag):
+        unseal(content, "another")
+
+
 def test_values_arrive_unchanged_and_only_their_ports_are_opened():
     found = environment(**SITE, langflow_ssrf_allowed_hosts="a.example.org")
-    assert (
-        parse(found[SETTING]).variables["A"].value == SITE["langflow_shared_variables"][0]["value"]
-    )
+    provided = parse(passed(**SITE))
+    assert provided.variables["A"].value == SITE["langflow_shared_variables"][0]["value"]
     assert found["LANGFLOW_SSRF_ALLOWED_HOSTS"] == "a.example.org"
-    opens = parse(found[SETTING]).opens
+    opens = provided.opens
     assert opens("http://[2001:db8::7]/v1") and opens("https://wiki.example.org:443/other")
     others = (
         "http://[2001:db8::7]:22",
@@ -35,7 +55,6 @@ def test_values_arrive_unchanged_and_only_their_ports_are_opened():
         "http://[",
     )
     assert not any(map(opens, others))
-    assert SETTING not in environment()
 
 
 def test_a_tenant_gets_only_its_own(tmp_path):
@@ -48,9 +67,9 @@ def test_a_tenant_gets_only_its_own(tmp_path):
     for tenant in templar.template(variables["tenant_list"]):
         assert "hid-" not in str(tenant)
         own = templar.copy_with_new_env(available_variables={**variables, "__tenant": tenant})
-        text = environment(**{n: own.template(install["vars"][n]) for n in SITE}).get(SETTING, "")
-        assert text.count("hid-") == len(parse(text).keys)
-        keys[tenant["name"]] = [key.value for key in parse(text).keys.values()]
+        lists = passed(**{n: own.template(install["vars"][n]) for n in SITE})
+        assert str(lists).count("hid-") == len(parse(lists).keys)
+        keys[tenant["name"]] = [key.value for key in parse(lists).keys.values()]
     assert keys == {"acme": ["hid-5"], "bare": []}
 
 

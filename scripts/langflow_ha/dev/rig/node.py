@@ -16,7 +16,7 @@ import httpx
 import yaml
 
 from langflow_ha import ROOT
-from langflow_ha.dev.rig.kit import Kit, environment
+from langflow_ha.dev.rig.kit import Kit, environment, rendered
 from langflow_ha.dev.rig.processes import LOOPBACK, Process, free_port, wait_for
 
 START_SECONDS = 300
@@ -35,14 +35,22 @@ class Node:
             "langflow_port": port,
             "langflow_metrics_port": metrics,
             "__langflow_home": str(home),
+            "__langflow_provided_file": str(home / "provided"),
         }
         self.environment = environment(kit.root, **own, **settings, inventory_hostname=self.name)
         self.environment |= {"PYTHONPATH": str(kit.startup), "PATH": os.defpath}
         for name in ("config", "cache", "outbox", "tmp"):
             (home / name).mkdir(parents=True)
-        self._invocation = home / "invocation"
+        self._invocation, self._settings = home / "invocation", dict(settings)
+        self.provide()
         self.langflow: Process | None = None
         self.daemon: Process | None = None
+
+    def provide(self, **changes: object) -> None:
+        """Replace the models and shared variables as the role does, with `changes` to the node's first settings."""
+        staged = self.home / "provided.new"
+        staged.write_text(rendered("provided.j2", ROOT, **self._settings | changes))
+        staged.replace(self.home / "provided")
 
     def start(self) -> Node:
         """Start LangFlow. `ready` waits for it."""

@@ -7,13 +7,16 @@ import json
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, lru_cache
+from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import unquote, urlsplit
 
+from langflow_ha.inside.config.sealed import unseal
 from langflow_ha.inside.config.site_secrets import environment
 
 SETTING = "LANGFLOW_HA_PROVIDED"
+"""Has the MCP servers, whose sessions only a restart ends, and names the `file` that has the rest."""
 PLACEHOLDER = "site-key:"
 # Servers repeat some other headers in their answers, such as X-Request-ID.
 KEY_HEADERS = ("authorization", "x-api-key", "api-key")
@@ -164,20 +167,39 @@ class Provided:
         self.mcp_servers[entry["name"]] = config
 
 
-def parse(text: str) -> Provided:
-    """Read the role's JSON. Preflight has validated the entries."""
-    settings, found = json.loads(text or "{}"), Provided()
-    for entry in settings.get("models", ()):
-        found.add_model(entry)
-    for entry in settings.get("shared_variables", ()):
-        found.add_variable(entry)
-    for entry in settings.get("mcp_servers", ()):
-        found.add_mcp_server(entry)
-    found.origins = {origin(e["url"]) for kind in settings.values() for e in kind if e.get("url")}
+def parse(settings: Mapping[str, Any]) -> Provided:
+    """Read the role's lists. Preflight has validated the entries."""
+    found = Provided()
+    for kind, add in (
+        ("models", found.add_model),
+        ("shared_variables", found.add_variable),
+        ("mcp_servers", found.add_mcp_server),
+    ):
+        for entry in settings.get(kind, ()):
+            add(entry)
+            if entry.get("url"):
+                found.origins.add(origin(entry["url"]))
     return found
 
 
 @cache
+def _at_start() -> dict[str, Any]:
+    return dict(json.loads(environment.get(SETTING, "{}")))
+
+
+@lru_cache(maxsize=1)
+def _read(version: tuple[int, int] | None) -> Provided:
+    settings = _at_start()
+    if version:
+        content = Path(settings["file"]).read_text("ascii")
+        settings = settings | json.loads(unseal(content, environment["LANGFLOW_SECRET_KEY"]))
+    return parse(settings)
+
+
 def provided() -> Provided:
-    """Return what this LangFlow provides."""
-    return parse(environment.get(SETTING, ""))
+    """Return what this LangFlow provides now."""
+    try:
+        status = Path(_at_start()["file"]).stat()
+    except (KeyError, FileNotFoundError):
+        return _read(None)
+    return _read((status.st_ino, status.st_ctime_ns))

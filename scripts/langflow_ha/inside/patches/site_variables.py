@@ -27,7 +27,7 @@ def identify(name: str) -> UUID:
 
 
 def fields(name: str, shared: Shared) -> dict[str, Any]:
-    """Describe a variable as a row would. Nothing is stored, so a restart is all that a change needs."""
+    """Describe a variable as a row would. Nothing is stored, so a change takes effect at once."""
     from langflow.services.variable.service import CREDENTIAL_TYPE, GENERIC_TYPE
 
     return {
