@@ -5,6 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import yaml
 from langflow_ha import ROOT
 from langflow_ha.node.users import flow_ids
 
@@ -24,7 +25,9 @@ def test_each_database_is_named_once_and_a_failure_stops_nothing(tmp_path):
     tasks = (ROOT / "playbooks/tasks/find_flow_ids.yml").read_text()
     tasks = tasks.replace("/usr/local/lib/langflow-ha/langflow-admin", str(admin))
     (tmp_path / "tasks.yml").write_text(tasks)
+    site = yaml.safe_load((ROOT / "playbooks/group_vars/all/tenants.yml").read_text())
     wiring = {
+        "__first_of_instances": site["__first_of_instances"],
         "__name": "{{ inventory_hostname }}",
         "__tenants_here": [{"name": n, "nodes": ["b", "a"]} for n in ("red", "clean", "down")],
         "ansible_python_interpreter": sys.executable,

@@ -5,6 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import yaml
 from langflow_ha import ROOT
 
 PYTHON = """#!/bin/sh
@@ -26,7 +27,9 @@ def test_only_a_database_that_has_some_is_named(tmp_path):
     (tmp_path / "tasks.yml").write_text(
         tasks.replace("/opt/langflow/current/venv/bin/python", str(python))
     )
+    site = yaml.safe_load((ROOT / "playbooks/group_vars/all/tenants.yml").read_text())
     wiring = {
+        "__first_of_instances": site["__first_of_instances"],
         "__name": "a",
         "__tenants_here": [{"name": name, "nodes": ["a"]} for name in ("red", "old", "down")],
         "ansible_python_interpreter": sys.executable,

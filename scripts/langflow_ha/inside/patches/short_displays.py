@@ -110,6 +110,7 @@ PATCHES = [
         needs=(
             "lfx.custom.custom_component.custom_component:CustomComponent.get_vertex",
             "lfx.graph.vertex.base:Vertex.outgoing_edges",
+            "lfx.schema.data:Data",
         ),
     ),
     _patch(target="langflow.services.tracing.native", wraps={"serialize": trace}),
