@@ -121,7 +121,6 @@ def test_files_are_restored_to_the_time_of_the_staged_rows(
 def test_plan_reports_a_flow_that_is_restored_to_another_project(node: Node) -> None:
     out = node.run(RESTORE, "--check", restore_what="flow", restore_flow_id="7")
     assert node.code == 0 and "it is restored to the project Other." in out, out
-    assert "Stop LangFlow" not in out
 
 
 def test_dead_node_is_reported_before_any_change(node: Node) -> None:

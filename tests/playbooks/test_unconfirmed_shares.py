@@ -10,10 +10,10 @@ from langflow_ha import ROOT
 
 PYTHON = """#!/bin/sh
 grep -q '"unconfirmed": true' || exit 1
-case $4 in
-    */runs.secrets) echo '{"rows": []}' ;;
-    *@red.secrets) echo '{"rows": [{"name": "{{ 6 * 7 }}", "state": "unconfirmed"}]}' ;;
-    *@old.secrets) echo '{"refused": "sharing needs LangFlow 1.13"}' ;;
+case $2 in
+    /usr/local/bin/*) echo '{"rows": []}' ;;
+    red) echo '{"rows": [{"name": "{{ 6 * 7 }}", "state": "unconfirmed"}]}' ;;
+    old) echo '{"refused": "sharing needs LangFlow 1.13"}' ;;
     *) exit 1 ;;
 esac
 """
@@ -25,7 +25,7 @@ def test_only_a_database_that_has_some_is_named(tmp_path):
     python.chmod(0o755)
     tasks = (ROOT / "playbooks/tasks/find_unconfirmed_shares.yml").read_text()
     (tmp_path / "tasks.yml").write_text(
-        tasks.replace("/opt/langflow/current/venv/bin/python", str(python))
+        tasks.replace("/usr/local/lib/langflow-ha/langflow-admin", str(python))
     )
     site = yaml.safe_load((ROOT / "playbooks/group_vars/all/tenants.yml").read_text())
     wiring = {
