@@ -139,7 +139,8 @@ def test_the_copy_has_productions_data_but_neither_acts_nor_reaches_its_backups(
     report = run(
         staging, "n1", "/usr/local/lib/langflow-ha/langflow-admin", "check-integrity", "--json"
     )
-    checks = {each["name"]: each for each in json.loads(report.splitlines()[-1])["checks"]}
+    (summary,) = (line for line in report.splitlines() if '"event": "report"' in line)
+    checks = {each["name"]: each for each in json.loads(summary)["checks"]}
     assert checks["credentials"]["status"] == "ok"
     assert "TOKEN" in [variable["name"] for variable in ann.call("GET", "/api/v1/variables/")]
 
