@@ -24,6 +24,10 @@ def attach(user, flow, files, **more):
     return f"{flow}/{sent['file_path'].partition('/')[2]}"
 
 
+def keys_of(site, content):
+    return {key for key, stored in site.bucket.objects.items() if stored == content}
+
+
 def read_by_a_flow(rig, user, flow, path, node):
     canvas = rig.canvas()
     file = canvas.add("File")
@@ -40,11 +44,12 @@ def read_by_a_flow(rig, user, flow, path, node):
 def test_a_file_comes_back_unchanged_from_the_other_node(site, alice, n1, n2, name, size):
     content = os.urandom(size)
     path = f"{FILES}/{upload(alice, name, content, via=n1)['id']}"
-    assert content in site.bucket.objects.values()
+    (key,) = keys_of(site, content)
     assert alice.send("GET", path, via=n2).content == content
     alice.call("DELETE", path, via=n2)
     assert alice.send("GET", path, via=n1).status_code == 404
-    assert content not in site.bucket.objects.values()
+    # It is set aside for a restore; test_deleted.py follows it from there.
+    assert key not in site.bucket.objects
 
 
 def test_a_second_file_of_the_same_name_keeps_the_first(alice):
@@ -68,11 +73,12 @@ def test_files_are_downloaded_and_deleted_together(site, alice):
         io.BytesIO(user.send("POST", f"{FILES}/batch/", json=[a, b, c]).content)
     )
     assert {name: archive.read(name) for name in archive.namelist()} == contents
+    keys = {key for content in contents.values() for key in keys_of(site, content)}
     user.call("DELETE", f"{FILES}/batch/", json=[a, b])
     assert [file["id"] for file in user.call("GET", FILES)] == [c]
     user.call("DELETE", FILES)
     assert user.call("GET", FILES) == []
-    assert not set(contents.values()).intersection(site.bucket.objects.values())
+    assert len(keys) == 3 and not keys & site.bucket.objects.keys()
     assert alice.send("GET", f"{FILES}/{hers}").text == "hers"
 
 
