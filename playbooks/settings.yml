@@ -10,12 +10,12 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Provide them to LangFlow
+    - name: Update LangFlow's models and shared variables
       ansible.builtin.include_role:
         name: langflow
         tasks_from: provide
 
-    - name: Provide them to the tenants
+    - name: Update the tenants' models and shared variables
       ansible.builtin.include_role:
         name: tenant
         tasks_from: provide
@@ -25,7 +25,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Write them, and reload Alertmanager
+    - name: Update Alertmanager's routes and receivers
       ansible.builtin.include_role:
         name: alertmanager
         tasks_from: routes

@@ -1,6 +1,6 @@
 ---
 # LangFlow reads it again whenever it has changed. It is encrypted, so a diff would say nothing.
-- name: Write the models and shared variables of {{ __langflow_user }}
+- name: Write LangFlow's models and shared variables to {{ __langflow_provided_file }}
   ansible.builtin.template:
     src: provided.j2
     dest: "{{ __langflow_provided_file }}"
