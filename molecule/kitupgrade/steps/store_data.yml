@@ -7,7 +7,7 @@
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   environment: "{{ kit_environment }}"
   tasks:
-    - name: Store a flow, a file, a credential, an API key and a message
+    - name: Store a flow, a file, a credential, an API key, a message and a knowledge base
       ansible.builtin.command:
         argv: "{{ pytest + [playbook_dir ~ '/../tests/store_data.py'] }}"
       changed_when: true

@@ -10,7 +10,10 @@ from pathlib import Path
 import httpx
 import pytest
 from langflow_ha.controller.containers.model import LABS
+from langflow_ha.controller.models import lab_servers
+from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site, load_site
+from langflow_ha.dev.lab import service
 
 
 @pytest.fixture(scope="session")
@@ -27,6 +30,11 @@ def site(lab: Path) -> Site:
 def nodes(site: Site) -> list[str]:
     """Names of the LangFlow nodes."""
     return [node.name for node in site.nodes if "langflow" in node.groups]
+
+
+@pytest.fixture(scope="session")
+def server(lab: Path) -> ModelServer:
+    return lab_servers.start_scripted(lab, service.load(str(lab)).gateway)
 
 
 @pytest.fixture(scope="session")

@@ -15,8 +15,10 @@ from typing import Any
 
 import httpx
 import lab_saved_flow
+import lab_saved_knowledge
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills.api.flows import echo_that
+from langflow_ha.drills.session import logged_in
 
 
 def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:
@@ -61,3 +63,15 @@ def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:
 def test_an_ordinary_users_flow_and_file_are_stored(site: Site, lab: Path) -> None:
     asyncio.run(lab_saved_flow.save(site, lab))
     asyncio.run(lab_saved_flow.check(site, lab))
+
+
+def test_an_ordinary_users_knowledge_base_is_stored(site, lab, server, nodes):
+    async def store():
+        admin = await logged_in(site)
+        try:
+            await lab_saved_knowledge.save(admin, server, lab)
+            await lab_saved_knowledge.check(admin.http, nodes, lab, upload=False)
+        finally:
+            await admin.close()
+
+    asyncio.run(store())

@@ -1,7 +1,7 @@
 """Every LangFlow node serves what store_data.py stored.
 
 By hand: LAB=demo pytest molecule/kitupgrade/tests/test_data.py
-LAB is a lab's name or its directory. It also passes before the upgrade.
+LAB is a lab's name or its directory.
 """
 
 from __future__ import annotations
@@ -14,8 +14,10 @@ from typing import Any
 
 import httpx
 import lab_saved_flow
+import lab_saved_knowledge
 import pytest
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills.api.http import client
 
 
 @pytest.fixture(scope="module")
@@ -61,3 +63,12 @@ def test_the_api_key_runs_the_flow_and_the_credential_decrypts(
 
 def test_an_ordinary_users_flow_and_file_work(site: Site, lab: Path) -> None:
     asyncio.run(lab_saved_flow.check(site, lab))
+
+
+@pytest.mark.usefixtures("server")
+def test_an_ordinary_users_knowledge_base_answers_and_grows(site, lab, nodes):
+    async def check():
+        async with client(site.url, site.ca_file) as http:
+            await lab_saved_knowledge.check(http, nodes, lab, upload=True)
+
+    asyncio.run(check())
