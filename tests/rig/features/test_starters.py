@@ -1,6 +1,7 @@
 """LangFlow's own starter flows on the scripted model. The tests of knowledge and memory bases run three more."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -39,3 +40,24 @@ def test_an_agent_remembers_a_chat_across_nodes_and_keeps_chats_apart(alice, mod
     ask(alice, flow, "My boat is green.", session_id=chat)
     assert "My boat is green." in ask(alice, flow, "Which boat?", session_id=chat)
     assert ask(alice, flow, "Which boat?", session_id=unique("chat")) == "You said: Which boat?"
+
+
+@pytest.mark.patch(name="single_templates")
+def test_nodes_that_renew_the_templates_together_leave_one_of_each(rig):
+    """A start calls this function. Two real starts would cost a minute, and need not overlap."""
+    renew = (
+        "from langflow.initial_setup.setup import create_or_update_starter_projects as renew; "
+        "from lfx.interface.components import component_cache; "
+        "await renew(component_cache.all_types_dict)"
+    )
+    canvas = rig.canvas()
+    renewed = canvas.own_code(renew, canvas.add("ChatInput"), on_event_loop=True)
+    canvas.add("ChatOutput", input_value=renewed)
+    flow = rig.admin.save(canvas)
+    templates = "SELECT name, id FROM flow WHERE user_id IS NULL ORDER BY name"
+    before = rig.database.sql(templates)
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda node: rig.admin.run(flow, via=node).raise_for_status(), rig.nodes))
+    after = rig.database.sql(templates)
+    assert [name for name, _ in after] == [name for name, _ in before]
+    assert after != before
