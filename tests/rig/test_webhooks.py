@@ -161,7 +161,8 @@ def test_a_lost_run_keeps_its_body_until_it_is_dismissed_or_its_flow_deleted(
 def test_many_records_reach_the_chat_whole_and_the_trace_in_part(rig, alice):
     canvas = rig.canvas()
     canvas.add("ChatOutput", input_value=canvas.add("Webhook"))
-    flow, sent = alice.save(canvas), {"staff": [{"id": n, "_salary": n} for n in range(3000)]}
+    staff = [{"id": n, "_salary": n} for n in range(3000)]
+    flow, sent = alice.save(canvas), {"staff": staff, "note": "x" * 1_000_001}
     alice.webhook(flow, json=sent).raise_for_status()
     assert rig.outcomes(flow) == ["completed"]
     [(text,)] = rig.database.sql("SELECT text FROM message WHERE flow_id = %s", flow)
@@ -172,3 +173,4 @@ def test_many_records_reach_the_chat_whole_and_the_trace_in_part(rig, alice):
     )
     [(traced,)] = wait_for(lambda: rig.database.sql(spans, flow), "the trace")
     assert '"id": 998' in traced and "[truncated 2001 items]" in traced
+    assert json.loads(traced)["output_data"]["data"]["note"] == "x" * 1_000_000 + "..."

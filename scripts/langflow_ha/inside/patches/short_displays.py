@@ -11,6 +11,8 @@ from langflow_ha.inside.core.patch import Patch
 from langflow_ha.inside.core.wrapping import Call
 from langflow_ha.inside.storage.services import settings
 
+TRACED_CHARACTERS = 1_000_000
+
 
 def beginning(value: Any, room: int) -> tuple[Any, int]:
     """Return the part of a value that YAML writes first, and the room that is left. It fills `room` characters or is whole."""
@@ -69,16 +71,19 @@ def show(call: Call, self: Any) -> Any:
 
 
 def build_artifact(call: Call, self: Any, result: Any) -> Any:
-    """LangFlow writes the status, or else the result, as indented text."""
+    """LangFlow writes the status, or else the result, as indented text. A chat's vertex then discards that text."""
+    vertex = self.get_vertex()
+    if vertex and vertex.vertex_type in import_module("lfx.graph.schema").CHAT_COMPONENTS:
+        self.repr_value = vertex.display_name
     if not _is_data(result) or not _passes_on(self):
         return call()
     self.status = _first_rows(self.status)
     return call(result=_first_rows(result))
 
 
-def trace(call: Call, obj: Any) -> Any:
+def trace(call: Call, obj: Any, max_length: int | None) -> Any:
     """A trace has each value twice, as an output and as an input."""
-    return call(obj=_first_rows(obj))
+    return call(obj=_first_rows(obj), max_length=max_length or TRACED_CHARACTERS)
 
 
 async def log_transaction(call: Call, outputs: Any) -> Any:
@@ -109,6 +114,8 @@ PATCHES = [
         wraps={"Component.extract_data": show, "Component._build_artifact": build_artifact},
         needs=(
             "lfx.custom.custom_component.custom_component:CustomComponent.get_vertex",
+            "lfx.custom.custom_component.custom_component:CustomComponent.repr_value",
+            "lfx.graph.schema:CHAT_COMPONENTS",
             "lfx.graph.vertex.base:Vertex.outgoing_edges",
             "lfx.schema.data:Data",
         ),
