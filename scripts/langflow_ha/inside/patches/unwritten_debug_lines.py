@@ -3,6 +3,9 @@
 They are f-strings, which are evaluated before any wrapper is called. So their methods are compiled again without them.
 """
 
+# The methods' module has this import too, and `compile` inherits it from here.
+from __future__ import annotations
+
 import ast
 import inspect
 import os
