@@ -44,7 +44,7 @@ def test_an_agent_remembers_a_chat_across_nodes_and_keeps_chats_apart(alice, mod
 
 @pytest.mark.patch(name="single_templates")
 def test_nodes_that_renew_the_templates_together_leave_one_of_each(rig):
-    """A start calls this function. Two real starts would cost a minute, and need not overlap."""
+    """Both nodes call the function that a start calls. Two real starts would cost a minute, and might not overlap."""
     renew = (
         "from langflow.initial_setup.setup import create_or_update_starter_projects as renew; "
         "from lfx.interface.components import component_cache; "

@@ -71,8 +71,9 @@ def show(call: Call, self: Any) -> Any:
 
 
 def build_artifact(call: Call, self: Any, result: Any) -> Any:
-    """LangFlow writes the status, or else the result, as indented text. A chat's vertex then discards that text."""
+    """LangFlow writes the status, or else the result, as indented text."""
     vertex = self.get_vertex()
+    # LangFlow discards that text for Chat Input and Chat Output, so any short one will do.
     if vertex and vertex.vertex_type in import_module("lfx.graph.schema").CHAT_COMPONENTS:
         self.repr_value = vertex.display_name
     if not _is_data(result) or not _passes_on(self):

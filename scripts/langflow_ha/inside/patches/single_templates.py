@@ -1,4 +1,4 @@
-"""Let one node at a time replace the templates, which LangFlow does at every start. Its own lock is a local file."""
+"""Let one node at a time replace the templates, which every start does. LangFlow's lock covers only one node."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from langflow_ha.inside.storage import services
 
 
 async def in_turn(call: Call, session: Any) -> Any:
-    """This is the first step of the transaction that replaces them."""
+    """Lock at the first step of the transaction that replaces the templates."""
     await services.lock(session, services.lock_key("templates"), "templates")
     return await call()
 

@@ -3,7 +3,7 @@
 They are f-strings, which are evaluated before any wrapper is called. So their methods are compiled again without them.
 """
 
-# The methods' module has this import too, and `compile` inherits it from here.
+# `compile` inherits this import. LangFlow's module has it too, so its annotations stay unevaluated.
 from __future__ import annotations
 
 import ast
