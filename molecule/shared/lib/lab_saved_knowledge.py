@@ -55,8 +55,5 @@ async def _ask(client: Client, flow: str) -> str:
 
 
 async def _log_in(http: httpx.AsyncClient, name: str, document: Document) -> Client:
-    api, login = Api(http), {"username": name, "password": document.password}
-    tokens = await user.call(api, "POST", "/api/v1/login", data=login, headers={})
-    api.token = tokens["access_token"]
-    key = await user.call(api, "POST", "/api/v1/api_key/", json={"name": BASE}, headers=api.bearer)
-    return Client(http, api.token, key["api_key"])
+    api = await user.signed_in(Api(http), {"username": name, "password": document.password})
+    return Client(http, api.token, api.key)

@@ -61,7 +61,11 @@ async def temporary(admin: Api, http: httpx.AsyncClient) -> AsyncIterator[Api]:
 async def activated(admin: Api, http: httpx.AsyncClient, id_: str, login: dict[str, str]) -> Api:
     """Activate a new user, and return its API with a token and a key."""
     await call(admin, "PATCH", f"/api/v1/users/{id_}", json={"is_active": True})
-    api = Api(http, admin)
+    return await signed_in(Api(http, admin), login)
+
+
+async def signed_in(api: Api, login: dict[str, str]) -> Api:
+    """Log a user in, and return `api` with that user's token and a new key."""
     api.credentials = login
     tokens = await call(api, "POST", "/api/v1/login", data=login, headers={})
     api.token = tokens["access_token"]
