@@ -34,7 +34,7 @@ from langflow_ha.inside.core import hook
 from langflow_ha.inside.core.patch import Patch
 
 Work = Callable[[], Awaitable[httpx.Response]]
-AT_START = ("deferred_litellm", "rare_collections")
+AT_START = ("deferred_litellm", "package_records", "rare_collections")
 WHILE_SERVING = {
     "cached_labels": ("scrape",),
     "skipped_routers": ("request",),

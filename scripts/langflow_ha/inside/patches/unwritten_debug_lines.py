@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ast
 import inspect
+import linecache
 import os
 import textwrap
 from types import CodeType, FunctionType, ModuleType
@@ -26,7 +27,9 @@ class _WithoutDebugLines(ast.NodeTransformer):
 def strip(function: FunctionType) -> None:
     """Replace the code in place, so that wrappers keep their original and tracebacks their line numbers."""
     old = function.__code__
-    tree = ast.parse(textwrap.dedent(inspect.getsource(old)))
+    # `inspect.getsource` would first resolve the path of every loaded module.
+    lines = inspect.getblock(linecache.getlines(old.co_filename)[old.co_firstlineno - 1 :])
+    tree = ast.parse(textwrap.dedent("".join(lines)))
     ast.increment_lineno(_WithoutDebugLines().visit(tree), old.co_firstlineno - 1)
     compiled = compile(tree, old.co_filename, "exec").co_consts
     (new,) = (c for c in compiled if isinstance(c, CodeType) and c.co_name == old.co_name)
