@@ -36,6 +36,7 @@
         or lookup('ansible.builtin.file', __langflow_bundle ~ '.sha256').split()[0] }}"
       - "--lock-sha256={{ __langflow_lock_sha256 }}"
       - "--release={{ __langflow_release_dir }}"
+      - --running=/opt/langflow/current
       - "--uncompiled={{ langflow_uncompiled_packages | join(',') }}"
       - "{{ '--flush' if __langflow_running else '--no-flush' }}"
     creates: "{{ __langflow_release_dir }}/.complete"

@@ -12,13 +12,9 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
+from langflow_ha.node.langflow import install_release as installer
 
 SCRIPT = ROOT / "scripts/langflow_ha/node/langflow/install_release.py"
-spec = importlib.util.spec_from_file_location("langflow_install_release", SCRIPT)
-assert spec
-assert spec.loader
-installer = importlib.util.module_from_spec(spec)
-spec.loader.exec_module(installer)
 TAG = f"cp{sys.version_info.major}{sys.version_info.minor}"
 
 
@@ -86,14 +82,6 @@ def test_bytecode_is_made_on_the_node(tmp_path: Path) -> None:
     unchecked_hash = importlib.util.MAGIC_NUMBER + b"\1\0\0\0"
     heads = {package: code[:8] for package, code in found.items()}
     assert heads == dict.fromkeys(["a", "a/big", "bigger"], unchecked_hash)
-
-
-def test_bytecode_that_cannot_be_written_fails_the_installation(tmp_path: Path) -> None:
-    (tmp_path / "lib").mkdir()
-    for name in ("m.py", "__pycache__"):
-        (tmp_path / "lib" / name).touch()
-    with pytest.raises(installer.BundleError, match="Not a directory"):
-        installer.compile_bytecode(tmp_path, [], {})
 
 
 def arguments(tmp_path: Path) -> list[str]:

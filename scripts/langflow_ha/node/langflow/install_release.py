@@ -12,7 +12,9 @@ Exit codes: 0 installed, 1 refused or failed (with the reason).
 import argparse
 import hashlib
 import json
+import multiprocessing
 import os
+import py_compile
 import re
 import shutil
 import subprocess
@@ -20,11 +22,18 @@ import sys
 import tarfile
 import threading
 import time
+import warnings
 from collections.abc import Sequence
+from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
+from contextlib import suppress
+from functools import partial
+from importlib.util import MAGIC_NUMBER, cache_from_source, source_hash
 from pathlib import Path
 from typing import Any
 
 FLUSH_SECONDS = 0.5
+UNCHECKED_HASH = MAGIC_NUMBER + b"\1\0\0\0"
+"""How such bytecode begins. The hash of its source follows (PEP 552)."""
 
 
 class BundleError(Exception):
@@ -90,28 +99,38 @@ def run(arguments: list[str], environment: dict[str, str]) -> None:
         )
 
 
-def compile_bytecode(venv: Path, uncompiled: Sequence[str], environment: dict[str, str]) -> None:
+def _compile(venv: Path, earlier: Path | None, name: Path) -> None:
+    source = venv / name
+    if earlier:
+        head, compiled = UNCHECKED_HASH + source_hash(source.read_bytes()), cache_from_source(name)
+        with suppress(OSError), (earlier / compiled).open("rb") as file:
+            if file.read(len(head)) == head:
+                (venv / compiled).parent.mkdir(exist_ok=True)
+                # An import corrects the earlier path, which the code still names.
+                os.link(earlier / compiled, venv / compiled)
+                return
+    # Some files, such as templates, are not valid Python.
+    with suppress(py_compile.PyCompileError), warnings.catch_warnings(action="ignore"):
+        mode = py_compile.PycInvalidationMode.UNCHECKED_HASH
+        py_compile.compile(str(source), doraise=True, invalidation_mode=mode)
+
+
+def compile_bytecode(venv: Path, uncompiled: Sequence[str], earlier: Path | None) -> None:
     """Compile all but the `uncompiled` packages, because LangFlow cannot write to its release.
 
+    A file that the environment `earlier` has too gets its bytecode from there.
     Python will not compare the bytecode with the source, because an installed release is never edited.
     """
     # The packages' own tests are a seventh of the code.
-    skipped = "|".join(["(.*/)?tests", *map(re.escape, uncompiled)])
-    command = [sys.executable, "-I", "-W", "ignore", "-m", "compileall", "-q", "-j", "0"]
-    options = ["--invalidation-mode=unchecked-hash", "-x", f"/site-packages/({skipped})/"]
-    done = subprocess.run(
-        [*command, *options, str(venv / "lib")],
-        env=environment,
-        capture_output=True,
-        text=True,
-        errors="replace",
-        check=False,
-    )
-    # Exit code 1 alone means that some file, such as a template, is not valid Python.
-    unwritten = re.search(r"^\w+Error: \[Errno .*", done.stdout, re.MULTILINE)
-    if unwritten or done.returncode not in (0, 1) or (done.returncode and done.stderr):
-        reason = unwritten[0] if unwritten else done.stderr[-2000:]
-        raise BundleError(f"compileall failed with exit code {done.returncode}: {reason}")
+    left_out = "|".join(["(.*/)?tests", *map(re.escape, uncompiled)])
+    skipped = re.compile(f"/site-packages/({left_out})/")
+    names = [
+        source.relative_to(venv)
+        for source in (venv / "lib").rglob("*.py")
+        if not skipped.search(str(source)) and source.is_file()
+    ]
+    with ProcessPoolExecutor(mp_context=multiprocessing.get_context("fork")) as pool:
+        list(pool.map(partial(_compile, venv, earlier), names, chunksize=100))
 
 
 def install(
@@ -121,6 +140,7 @@ def install(
     bundle_sha256: str,
     lock_sha256: str,
     uncompiled: Sequence[str] = (),
+    running: Path | None = None,
 ) -> None:
     """Verify and unpack the bundle, create the virtual environment and mark the release complete."""
     if (found := sha256(bundle)) != bundle_sha256:
@@ -162,7 +182,7 @@ def install(
         ],
         environment,
     )  # fmt: skip
-    compile_bytecode(venv, uncompiled, environment)
+    compile_bytecode(venv, uncompiled, running / "venv" if running else None)
     run([str(uv), "pip", "check", "--python", str(venv / "bin/python")], environment)
     shutil.rmtree(staging)
     # After a power loss, the marker must not exist without the files. Only its existence is read.
@@ -193,6 +213,7 @@ def main() -> int:
     parser.add_argument("--bundle-sha256", required=True)
     parser.add_argument("--lock-sha256", required=True)
     parser.add_argument("--release", type=Path, required=True)
+    parser.add_argument("--running", type=Path, help="a release whose bytecode may be used again")
     parser.add_argument(
         "--uncompiled", default="", help="packages that get no bytecode, separated by commas"
     )
@@ -213,8 +234,9 @@ def main() -> int:
             bundle_sha256=options.bundle_sha256,
             lock_sha256=options.lock_sha256,
             uncompiled=options.uncompiled.replace(",", " ").split(),
+            running=options.running,
         )
-    except (BundleError, OSError, tarfile.TarError, KeyError, ValueError) as error:
+    except (BundleError, BrokenExecutor, OSError, tarfile.TarError, KeyError, ValueError) as error:
         print(f"{options.bundle}: {error}", file=sys.stderr)
         return 1
     return 0
