@@ -79,9 +79,9 @@ PATCHES = [
         reason=REASON,
     ),
     Patch(
-        target="lfx.utils.flow_code",
+        # Not where it is defined: each run calls it too, for a flow that is stored already.
+        target="langflow.services.database.models.flow.model",
         wraps={"normalize_code_for_import": check_flow},
-        needs=("langflow.services.database.models.flow.model:normalize_code_for_import",),
         kind="correctness",
         reason=REASON,
     ),
