@@ -59,6 +59,10 @@ def test_the_prompt_sets_the_delays() -> None:
     assert (reply.wait_s, reply.stream_s) == (8, 0.5)
 
 
+def test_the_prompt_sets_the_length() -> None:
+    assert script.reply([user("add 3 words")]).text == "You said: add 3 words 0 1 2"
+
+
 def test_hundreds_of_requests_are_served_concurrently(monkeypatch: pytest.MonkeyPatch) -> None:
     barrier = asyncio.Barrier(300)
 

@@ -7,6 +7,7 @@ The answer is computed from the request, so a test can tell what reached the mod
 - `call TOOL with {"argument": "value"}` in that message calls the offered tool whose name contains TOOL. The next answer quotes
   the tool's result.
 - `wait 8 s` delays the first token; `stream for 3 s` spreads the tokens over that time.
+- `add 200 words` appends that many numbers.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ MAX_QUOTE = 300
 """Characters. Answers come back as history, so unbounded quotes would grow with every turn."""
 
 _CALL = re.compile(r"\bcall (\S+) with (?=\{)")
+_ADD = re.compile(r"\badd (\d{1,4}) words\b")
 _WORD = re.compile(r"\w+")
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s+|\n")
 
@@ -61,6 +63,8 @@ def reply(messages: Sequence[Mapping[str, Any]], tools: Sequence[str] = ()) -> R
     text = f"You said: {question[:MAX_QUOTE]}"
     if quote := _closest(question, texts[:-1]):
         text += f"\nFrom the context: {quote[:MAX_QUOTE]}"
+    if added := _ADD.search(question):
+        text += "".join(f" {number}" for number in range(int(added[1])))
     return Reply(text, wait_s=wait_s, stream_s=stream_s)
 
 

@@ -26,6 +26,7 @@ from langflow_ha.dev.bench import (
     overload,
     pools,
     run_queue,
+    scaling,
     site_files,
     targets,
     tenant,
@@ -182,6 +183,29 @@ def _everyday(measure: str, options: Options) -> Report:
         raise NotMeasuredError(str(error)) from error
 
 
+def _features(options: Options) -> Report:
+    try:
+        from langflow_ha.dev.bench import features
+
+        found = features.measure(*options.sides)
+    except (ImportError, OSError, RuntimeError) as error:
+        raise NotMeasuredError(str(error)) from error
+    judged = [scaling.judge_stock(found), scaling.judge_growth(found, "features")]
+    return Report(judged, scaling.table(found, "feature"))
+
+
+def _commands(options: Options) -> Report:
+    try:
+        from langflow_ha.dev.bench import commands
+
+        with only_one(options.site):
+            found = commands.measure(options.site, options.lab)
+            judged = commands.judge(found, commands.hash_seconds(options.site))
+    except (ImportError, OSError, RuntimeError) as error:
+        raise NotMeasuredError(str(error)) from error
+    return Report(judged, scaling.table(found, "command"))
+
+
 def _shared_list(bench: Bench) -> list[Target]:
     from langflow_ha.dev.bench import sharing
 
@@ -320,11 +344,13 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "demo": _demo,
     "growth": _growth,
     "flow-report": _flow_report,
+    "commands": _commands,
     **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
     "external-balancer": _external_balancer,
     "runs-power": _queued,
     "careless-flow": _careless_flow,
     "stock": partial(_everyday, "starters"),
+    "features": _features,
     "long-list": partial(_everyday, "lists"),
     "webhook-records": partial(_everyday, "webhooks"),
     "workers": partial(_on_rig, lambda bench: bench.two_workers()),
@@ -338,4 +364,4 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "backlog": partial(_on_rig, lambda bench: bench.backlog()),
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""
-WITH_DETAILS = ("idle", "overload", "tenant-overload")
+WITH_DETAILS = ("idle", "overload", "tenant-overload", "features", "commands")
