@@ -18,7 +18,8 @@ UNFINISHED = ("queued", "in_progress")
 class Server(Protocol):
     """A node, or the balancer in front of several."""
 
-    url: str
+    @property
+    def url(self) -> str: ...
 
 
 class User:
