@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from langflow_ha.dev.local_haproxy import free_port
 from langflow_ha.node.status_page.assets import POLICY
 from langflow_ha.node.status_page.server import Server
 
@@ -168,8 +169,7 @@ def test_hung_peers_and_alertmanagers_delay_the_page_only_until_the_timeout(
 ) -> None:
     # The kernel's backlog accepts the connection, and nothing answers. Loopback cannot simulate a
     # host that drops packets.
-    with socket.create_server(("127.0.0.2", 0)) as frozen:
-        port = frozen.getsockname()[1]
+    with socket.create_server(("127.0.0.2", port := free_port())):
         nodes = [
             {"name": "n2", "address": "127.0.0.1", "groups": GROUPS},
             {"name": "n3", "address": "127.0.0.2", "groups": GROUPS},
@@ -199,10 +199,7 @@ def test_a_peers_report_is_fetched_and_its_error_is_passed_on(unit: FakeReportUn
     ]
     path = str(unit.server_address)
     for socket_of_other, reason in ((path, ""), ("/nonexistent", "cannot get the report")):
-        # The port must be free on every address, because a client on 127.0.0.1 may be using it.
-        with socket.socket() as free:
-            free.bind(("", 0))
-            both = {"nodes": nodes, "port": free.getsockname()[1]}
+        both = {"nodes": nodes, "port": free_port()}
         other = serving(socket_of_other, node="n3", listen_address="127.0.0.2", **both)
         with other, serving(path, **both) as server:
             data = json.loads(get(server.port, "/ha/status.json")[2])
