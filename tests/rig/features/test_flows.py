@@ -235,7 +235,8 @@ def test_short_lists_keep_every_graph_and_a_saved_components_own(site, rig):
 def test_an_export_is_not_sent_line_by_line(alice, bob, n2):
     flows = [alice.starter("Basic Prompting") for _ in range(2)]
     assert bob.send("POST", f"{FLOWS}/download/", json=flows).status_code in (403, 404)
-    with alice.http.stream("POST", f"{n2.url}{FLOWS}/download/", json=flows) as answer:
+    url, plain = f"{n2.url}{FLOWS}/download/", {"accept-encoding": "identity"}
+    with alice.http.stream("POST", url, json=flows, headers=plain) as answer:
         pieces = list(answer.iter_raw())
     export = zipfile.ZipFile(io.BytesIO(content := b"".join(pieces)))
     assert {json.loads(export.read(name))["id"] for name in export.namelist()} == set(flows)
