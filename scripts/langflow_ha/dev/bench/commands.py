@@ -80,7 +80,7 @@ def _log_in(site: Site, name: str, password: str) -> User:
 
 
 def _work(user: User, count: int) -> str:
-    """Save flows and files, delete all but one of each, save as many again, and return a run."""
+    """Give a user `count` flows and files, and as many deleted ones. Return the ID of a finished run."""
     canvas = Canvas(user.components)
     canvas.add("ChatOutput", input_value=canvas.add("ChatInput"))
     for name in ("deleted", "kept"):
@@ -97,7 +97,7 @@ def _work(user: User, count: int) -> str:
     return job
 
 
-def _shift(site: Site, lab: str, count: int) -> dict[str, float]:
+def _time_all(site: Site, lab: str, count: int) -> dict[str, float]:
     """Run each command once. Those that take a list get all the accounts."""
     run = Operator(lab)
     with tempfile.TemporaryDirectory() as directory:
@@ -139,7 +139,7 @@ def _shift(site: Site, lab: str, count: int) -> dict[str, float]:
 
 def measure(site: Site, lab: str) -> list[Timing]:
     """Each time is of one run."""
-    usual, tenfold = (_shift(site, lab, USUAL * factor) for factor in (1, FACTOR))
+    usual, tenfold = (_time_all(site, lab, USUAL * factor) for factor in (1, FACTOR))
     return [Timing(f"`{name}`", (usual[name], tenfold[name])) for name in sorted(usual)]
 
 
